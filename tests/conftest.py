@@ -32,6 +32,10 @@ def make_importable():
 make_importable()  # now, because pytest reads the other conftest.py files before it configures
 
 
+def pytest_addoption(parser):
+    parser.addoption("--progress", type=Path, help="write here how many tests have ended")
+
+
 def pytest_configure(config):
     os.environ.setdefault("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
     # Ansible loses a local async job where HOME is not the account's home, as in some containers.
@@ -40,7 +44,7 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    for plugin in ("unit_clock", "retries", "without_sandbox"):
+    for plugin in ("unit_clock", "retries", "without_sandbox", "part_progress"):
         config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.
     settings.register_profile("patient", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import functools
 import http.client
 import json
 import ssl
@@ -99,31 +98,6 @@ class Replay:
         for entry, _ in self.used:
             reasons[" ".join((self.release, *entry[1:]))] = DEVIATIONS.get(entry) or NOT_REPLAYED[entry]
         assert not self.unexplained, "\n".join(self.unexplained)
-
-
-class Pace:
-    """How much slower than usual the attempt at hand goes."""
-
-    now = 1
-
-
-def patient(test):
-    """A time that is off because this machine was busy elsewhere is right in a slower attempt; what deviates is off in all three."""
-
-    @functools.wraps(test)
-    def repeated(*args, **kwargs):
-        try:
-            for Pace.now in (1, 2):
-                try:
-                    return test(*args, **kwargs)
-                except AssertionError:
-                    pass
-            Pace.now = 4
-            return test(*args, **kwargs)
-        finally:
-            Pace.now = 1
-
-    return repeated
 
 
 def fits(entry, exchange) -> bool:

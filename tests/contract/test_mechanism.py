@@ -16,7 +16,7 @@ from typing import Dict, List, Sequence
 
 import pytest
 from recordings import RECORDINGS
-from replay import SAME, Pace, counts, patient
+from replay import SAME, counts
 from simnode.testing import SimCluster
 
 BLUEPRINT = 'id = "org.example:shop:1.0.0"\n\n[[slices]]\nartifact = "org.example:echo:1.0.0"\ninstances = 2\n'
@@ -45,7 +45,7 @@ class Lab(SimCluster):
     """Members of which the first ``formed`` run and have a blueprint; the others are known by name."""
 
     def __init__(self, members: Sequence[str], factor: float, formed: int = 3, **options):
-        super().__init__(0, time_factor=factor * Pace.now, **options)
+        super().__init__(0, time_factor=factor, **options)
         for node in members:
             self.add_member(node)
         self.start_all(members[:formed])
@@ -86,7 +86,6 @@ def recorded_views(lines: Sequence[str], after: str) -> Dict[str, tuple]:
     return found
 
 
-@patient
 def test_members_change_in_the_order_that_keeps_all_in_sync():
     lines = text("grow-and-shrink-3-5-7-5-3").splitlines()
     assert "RESULT starts without state []" in lines[-1]
@@ -108,12 +107,11 @@ def test_members_change_in_the_order_that_keeps_all_in_sync():
 
 
 @pytest.mark.parametrize("interval", [300, 5000])
-@patient
 def test_starts_end_as_recorded(interval):
     """The leader's peer list lacks the new nodes; with ids like node1 a member that restarts beside them takes a good state."""
     recording = text("starts-interval-%d" % interval)
     members = names(5, "node")
-    with Lab(members, 0.05 if interval == 300 else 0.02, sync_interval=interval / 1000) as lab:
+    with Lab(members, 0.2 if interval == 300 else 0.02, sync_interval=interval / 1000) as lab:
         for kind, node, result in START.findall(recording):
             lab.set("node1", write_every=interval / 5000 if kind == "restart-writes" else 0.0)
             lab.start_until_ready(node, members)
@@ -125,7 +123,6 @@ def test_starts_end_as_recorded(interval):
             assert lab.view(node) == view
 
 
-@patient
 def test_the_leader_first_at_the_default_interval():
     recording = text("grow-leader-first-interval-5000")
     members = names(5)
@@ -138,7 +135,6 @@ def test_the_leader_first_at_the_default_interval():
             assert lab.view(node) == view
 
 
-@patient
 def test_a_member_takes_the_emptiness_of_new_nodes():
     """The order that looks natural, new nodes first: with ids like n1 each old member loses its state when it restarts."""
     members = names(5)
@@ -151,12 +147,11 @@ def test_a_member_takes_the_emptiness_of_new_nodes():
 
 
 @pytest.mark.parametrize("survivor, returning, leader_dies", [(300, 1, True), (300, 20, True), (2000, 20, False), (20, 20, False)])
-@patient
 def test_who_asks_first_after_a_lost_majority_decides(survivor, returning, leader_dies):
     found = [(float(seconds), kept) for s, r, seconds, kept in LOST.findall(text("lost-majority-and-state")) if (s, r) == (str(survivor), str(returning))]
     noticed = [seconds for seconds, _ in found if (seconds > 60) == leader_dies]
     kept = {"[1, 1, 1]": 1, "[0, 0, 0]": 0}[found[0][1]]
-    with Lab(names(3), 0.05, sync_interval=survivor / 1000) as lab:
+    with Lab(names(3), 0.2, sync_interval=survivor / 1000) as lab:
         one, dead = ("n3", ("n1", "n2")) if leader_dies else ("n1", ("n2", "n3"))
         start = time.monotonic()
         for node in dead:

@@ -19,11 +19,12 @@ import zipfile
 
 import jar as packing
 import pytest
-from simnode.testing import free_ports
+from simnode.testing import PATIENCE, free_ports
 from simrc4.settings import derived_key
 from simrc4.testing import Cluster
 from simrc4.witness import Watcher
 
+pytestmark = pytest.mark.processes
 KEY = derived_key("secret")
 
 
@@ -41,7 +42,7 @@ def ask(url, body=None, key=KEY, context=None):
 
 
 def wait_for(condition):
-    ends = time.monotonic() + 30
+    ends = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < ends
         time.sleep(0.05)

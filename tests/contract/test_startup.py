@@ -4,12 +4,15 @@
 
 """The simulated node takes a command line and an aether.toml as the product does: recordings of starts, good and bad.
 
-Each recorded start is repeated with a process of its own (other ports, a fraction of the time): does it end, when, with
+Each recorded start is repeated with a process of its own (other ports, a fraction of the time): does it end, with
 which code, what does it answer over HTTP, and are the lines in its log that somebody would look for?
+When it ends is measured in virtual time, where the speed of this machine does not count.
 """
 
 from __future__ import annotations
 
+import asyncio
+import contextlib
 import http.client
 import json
 import os
@@ -22,17 +25,20 @@ import time
 import tomllib
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from recordings import RECORDINGS, Answer, Exchange, compare
-from replay import SAME, Pace, counts, patient
-from simnode.testing import free_ports
+from replay import SAME, counts
+from simnode.__main__ import main
+from simnode.node import Node
+from simnode.settings import read
+from simnode.switches import load
+from simnode.testing import PATIENCE, free_ports
 from simnode.tls import Certificate
 
 SIMNODE = Path(__file__).resolve().parents[1] / "sandbox" / "node" / "simnode"
 FACTOR = 0.15
-# Where the time until the process ends is measured, the interpreter's own start and end must not weigh.
-FACTOR_OF_STOPS, FACTOR_OF_ENDS = 0.3, 0.5
 CASES = sorted((release, path.stem) for release in ("rc1", "alpha") for path in (RECORDINGS / release / "startup").glob("*.json"))
 CLUSTER_PORT, MANAGEMENT_PORT = 22010, 22501  # as recorded
 OCCUPIED = {"mgmt-port-in-use": "management", "cluster-port-in-use": "cluster", "swim-port-in-use": "gossip"}
@@ -49,16 +55,15 @@ def starts(request, tmp_path_factory):
         yield {(c["release"], c["case"]): pool.submit(start, c["release"], c["case"], tmp_path_factory.mktemp("start")) for c in chosen}
 
 
+@pytest.mark.processes
 @pytest.mark.parametrize("release, case", CASES)
-@patient
 def test_start(release, case, starts, tmp_path):
     first = starts.pop((release, case), None)
-    recorded, ports, (lines, code, seconds, answers, stopped) = first.result() if first else start(release, case, tmp_path)
+    recorded, ports, (lines, code, answers, stopped) = first.result() if first else start(release, case, tmp_path)
     problems = []
     if recorded["exit"] == "still running":
         assert code is None, "ended with %s: %s" % (code, lines)
-        assert stopped[0] == recorded["sigterm"][0]
-        assert stopped[1] / FACTOR_OF_STOPS / Pace.now == pytest.approx(recorded["sigterm"][1], rel=0.2)
+        assert stopped == recorded["sigterm"][0]
         own = own_id(lines)
         for path, (status, body) in recorded["http"].items():
             exchange = Exchange(release, "startup", case, "", "GET", path, {}, None, status, "application/json; charset=UTF-8" if status else "", body)
@@ -66,8 +71,6 @@ def test_start(release, case, starts, tmp_path):
             problems += [("/", "%s: %s %s" % (path, d.field, d.text)) for d in found]
     else:
         assert code == recorded["exit"]
-        # The product's own start-up is part of the recorded time; below a second that is all there is.
-        assert seconds / FACTOR_OF_ENDS / Pace.now == pytest.approx(recorded["seconds"], rel=0.2, abs=1.0)
     said = [plain(line, ports) for line in lines]
     own = own_id(lines)
     for line in recorded["log"]:
@@ -80,43 +83,69 @@ def test_start(release, case, starts, tmp_path):
     counts[release, "startup"][SAME] += 1
 
 
-def start(release, case, folder):
-    """(the recording, the ports it has here, what ``run`` returns)."""
+@pytest.mark.parametrize("release, case", CASES)
+def test_when_it_ends(release, case, tmp_path):
+    with prepared(release, case, tmp_path) as (recorded, _ports, arguments), contextlib.chdir(tmp_path), mock.patch.dict(os.environ, environment(tmp_path), clear=True):
+        if recorded["exit"] == "still running":
+            seconds = asyncio.run(seconds_to_stop(Node(read(arguments), load(), print), after=recorded["seconds"]))
+            assert seconds / FACTOR == pytest.approx(recorded["sigterm"][1], rel=0.2)
+        else:
+            begin = time.monotonic()
+            assert main(arguments) == recorded["exit"]
+            # The product's own start-up is part of the recorded time; below a second that is all there is.
+            assert (time.monotonic() - begin) / FACTOR == pytest.approx(recorded["seconds"], rel=0.2, abs=1.0)
+
+
+async def seconds_to_stop(node, after):
+    life = asyncio.ensure_future(node.run())
+    await asyncio.sleep(after * FACTOR)
+    begin = time.monotonic()
+    node.terminate()
+    await life
+    return time.monotonic() - begin
+
+
+@contextlib.contextmanager
+def prepared(release, case, folder):
+    """(the recording, the ports it has here, its arguments), with its aether.toml and the port that it finds taken."""
     recorded = json.loads((RECORDINGS / release / "startup" / (case + ".json")).read_text())
     ports = free_ports()
+    (folder / "aether.toml").write_text(ported(recorded["toml"] or "", ports))
     kind, port = {"management": (socket.SOCK_STREAM, ports[1]), "cluster": (socket.SOCK_DGRAM, ports[0]), "gossip": (socket.SOCK_DGRAM, ports[0] + 100)}[OCCUPIED.get(case, "cluster")]
     with socket.socket(socket.AF_INET, kind) as taken:
         if case in OCCUPIED:
             taken.bind(("0.0.0.0", port))
-        return recorded, ports, run(recorded, ports, folder)
+        yield recorded, ports, [ported(a, ports) for a in recorded["cmdline"][3:]]
 
 
-def run(recorded, ports, folder):
-    """(log lines, exit code or None, seconds until it ended, answers by path, (exit code, seconds) of SIGTERM)."""
+def environment(folder):
+    others = {k: v for k, v in os.environ.items() if not k.startswith(("AETHER_", "NODE_ID", "CLUSTER_", "MANAGEMENT_", "CORE_"))}
+    return dict(others, AETHER_SIM_TIME_FACTOR=str(FACTOR), AETHER_SIM_SWITCHES=str(folder / "none.json"), AETHER_SIM_SEED="1", AETHER_SIM_TLS_FORMS="false")
+
+
+def start(release, case, folder):
+    """(the recording, the ports it has here, what ``run`` returns)."""
+    with prepared(release, case, folder) as (recorded, ports, arguments):
+        return recorded, ports, run(recorded, ports, arguments, folder)
+
+
+def run(recorded, ports, arguments, folder):
+    """(log lines, exit code or None, answers by path, exit code after SIGTERM)."""
     secret = tomllib.loads(recorded["toml"] or "").get("tls", {}).get("cluster_secret") if recorded["case"] != "bad-toml" else None
     context = Certificate(secret, "somebody", "localhost").as_client() if secret else None
-    (folder / "aether.toml").write_text(ported(recorded["toml"] or "", ports))
-    arguments = [ported(a, ports) for a in recorded["cmdline"][3:]]
-    environment = {k: v for k, v in os.environ.items() if not k.startswith(("AETHER_", "NODE_ID", "CLUSTER_", "MANAGEMENT_", "CORE_"))}
-    factor = FACTOR if recorded["exit"] == "still running" else FACTOR_OF_ENDS
-    environment.update(AETHER_SIM_TIME_FACTOR=str(factor * Pace.now), AETHER_SIM_SWITCHES=str(folder / "none.json"), AETHER_SIM_SEED="1", AETHER_SIM_TLS_FORMS="false")
-    start = time.monotonic()
     process = subprocess.Popen(
-        [sys.executable, str(SIMNODE), *arguments], cwd=folder, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        [sys.executable, str(SIMNODE), *arguments], cwd=folder, env=environment(folder), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     try:
         answers, stopped = {}, None
         if recorded["exit"] == "still running":
             wait_until_it_answers(process, ports[1], context)
             answers = {path: ask(ports[1], path) for path in recorded["http"]}
-            ask(ports[1], "/sim/switches", {"time_factor": FACTOR_OF_STOPS * Pace.now}, context)
-            begin = time.monotonic()
             if process.poll() is None:
                 process.send_signal(signal.SIGTERM)
-                stopped = (process.wait(20), time.monotonic() - begin)
+                stopped = process.wait(PATIENCE)
         else:
-            process.wait(20)
-        seconds = time.monotonic() - start
-        return process.stdout.read().splitlines(), None if stopped else process.returncode, seconds, answers, stopped
+            process.wait(PATIENCE)
+        return process.stdout.read().splitlines(), None if stopped else process.returncode, answers, stopped
     finally:
         if process.poll() is None:
             process.kill()
@@ -125,19 +154,19 @@ def run(recorded, ports, folder):
 
 
 def wait_until_it_answers(process, port, context):
-    deadline = time.monotonic() + 20
+    deadline = time.monotonic() + PATIENCE
     while time.monotonic() < deadline and process.poll() is None and ask(port, "/health/live", context=context).status is None:
         time.sleep(0.05)
 
 
-def ask(port, path, switches=None, context=None) -> Answer:
+def ask(port, path, context=None) -> Answer:
     """``context``: with TLS; without one in plain HTTP, whatever the node speaks."""
     if context:
         connection = http.client.HTTPSConnection("127.0.0.1", port, timeout=5, context=context)
     else:
         connection = http.client.HTTPConnection("127.0.0.1", port, timeout=5)
     try:
-        connection.request("POST" if switches else "GET", path, json.dumps(switches) if switches else None)
+        connection.request("GET", path)
         response = connection.getresponse()
         return Answer(response.status, response.headers["content-type"], json.loads(response.read()))
     except (OSError, http.client.HTTPException):

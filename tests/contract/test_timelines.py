@@ -4,7 +4,7 @@
 
 """When things happen: the simulated node against the recorded timelines, within 20 %.
 
-Measured at a fraction of the product's time and scaled back. What is one fixed time in the product (a timer) is
+Measured in virtual time, at a fraction of the product's, and scaled back. What is one fixed time in the product (a timer) is
 compared with the recorded number. What differs from start to start there (starting itself: 5 s to 15 s) is compared
 with the range that was seen, docs/product.md 2, widened by 20 %.
 """
@@ -15,11 +15,11 @@ import time
 
 import pytest
 from recordings import RECORDINGS, Timeline
-from replay import SAME, Pace, counts, patient
+from replay import SAME, counts
 from scenarios import apply, hosts, state_of
 from simnode.testing import SimCluster
 
-FACTOR, FACTOR_OF_LONG_ONES = 0.07, 0.035
+FACTOR, FACTOR_OF_LONG_ONES = 0.14, 0.07
 LIVE, READY, ON_DUTY = (2.0, 4.0), (5.0, 15.0), (0.0, 4.0)
 READY_OUT_OF_SYNC = (2.0, 4.0)
 CONNECTED_FOR = (3.0, 7.0)  # a node that came back too early
@@ -57,7 +57,7 @@ def clusters():
     def make(factor=FACTOR, started=True):
         while made:
             made.pop().close()
-        cluster = SimCluster(0, time_factor=factor * Pace.now, sync_interval=5.0)  # the product's default, with which these were recorded
+        cluster = SimCluster(0, time_factor=factor, sync_interval=5.0)  # the product's default, with which these were recorded
         made.append(cluster)
         for number in (1, 2, 3):
             cluster.add_member("node%d" % number)
@@ -71,8 +71,8 @@ def clusters():
 
 
 def like(seconds: float, cluster):
-    """Within 20 %, or what two beats and a poll take here: 0.43 s of the product's time at any pace, for a busy machine's standstills last longer than both."""
-    return pytest.approx(seconds, rel=0.2, abs=0.03 * Pace.now / cluster.time_factor)
+    """Within 20 %, or what two beats and a poll take here: 0.43 s of the product's time."""
+    return pytest.approx(seconds, rel=0.2, abs=0.06 / cluster.time_factor)
 
 
 def within(seconds: float, span) -> bool:
@@ -113,7 +113,6 @@ def start_as_usual(cluster, node, seen_by):
     assert within(live, LIVE) and within(is_ready, READY) and within(duty, ON_DUTY), (live, is_ready, duty)
 
 
-@patient
 def test_members_killed_and_stopped(clusters):
     cluster, timeline = clusters(), recorded("rc1", "failures")
     watch = Watch(cluster)
@@ -150,7 +149,6 @@ def test_members_killed_and_stopped(clusters):
     assert within(timeline.seen("node2", "/api/status", "leader=node1", after="restart node1"), READY)
 
 
-@patient
 def test_a_lost_majority(clusters):
     """The survivor believes in the last member for long."""
     cluster, timeline = clusters(FACTOR_OF_LONG_ONES), recorded("rc1", "failures")
@@ -173,7 +171,6 @@ def test_a_lost_majority(clusters):
 
 
 @pytest.mark.parametrize("release", ["rc1", "alpha"])
-@patient
 def test_drains_and_the_stop_of_a_leader(clusters, release):
     cluster, timeline = clusters(), recorded(release, "drain")
     apply(cluster, 2)
@@ -209,7 +206,6 @@ def test_drains_and_the_stop_of_a_leader(clusters, release):
     assert watch.seconds == like(timeline.number(r"SIGTERM after REST shutdown: exit 143 ([\d.]+)s"), cluster)
 
 
-@patient
 def test_drained_stopped_and_started(clusters):
     cluster, timeline = clusters(), recorded("rc1", "drain-restart")
     apply(cluster, 2)
@@ -228,7 +224,6 @@ def test_drained_stopped_and_started(clusters):
         start_as_usual(cluster, drained, "node1")
 
 
-@patient
 def test_the_third_of_three(clusters):
     cluster, timeline = clusters(started=False), recorded("rc1", "2-of-3-start-connected")
     for node in ("node1", "node2"):
@@ -241,7 +236,6 @@ def test_the_third_of_three(clusters):
 
 
 @pytest.mark.parametrize("after", [5, 12])
-@patient
 def test_killed_and_started_too_early(clusters, after):
     cluster, timeline = clusters(FACTOR_OF_LONG_ONES), recorded("rc1", "quick-restart", "kill9-restart-after-%ds" % after)
     watch = Watch(cluster)
@@ -265,7 +259,6 @@ def test_killed_and_started_too_early(clusters, after):
     assert within(watch.until(lambda: ready(cluster, "node3"), "ready"), READY) and within(healing.number(r"ready (\d[\d.]+)"), READY)
 
 
-@patient
 def test_killed_and_started_when_it_was_dropped(clusters):
     cluster, timeline = clusters(FACTOR_OF_LONG_ONES), recorded("rc1", "quick-restart", "kill9-restart-after-25s")
     watch = Watch(cluster)
@@ -280,7 +273,6 @@ def test_killed_and_started_when_it_was_dropped(clusters):
 
 
 @pytest.mark.parametrize("release", ["rc1", "alpha"])
-@patient
 def test_growing(clusters, release):
     """Nodes without state are ready early, and on duty in the founders' views soon after."""
     cluster, timeline = clusters(), recorded(release, "grow")
@@ -320,7 +312,6 @@ def test_growing(clusters, release):
         assert watch.until(lambda: state_of(cluster, "node3") == "DECOMMISSIONED", "the founder to be empty") == like(timeline.number(r"DECOMMISSIONED (5[\d.]+)s"), cluster)
 
 
-@patient
 def test_a_leader_change_brings_a_rejected_blueprint_alive(clusters):
     """What comes alive is in scenarios.py; when: with the new leader."""
     cluster, timeline = clusters(FACTOR_OF_LONG_ONES), recorded("rc1", "builtin-deploy")

@@ -13,8 +13,11 @@ import argparse
 import os
 import subprocess
 import sys
+import threading
 import time
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -24,6 +27,7 @@ from outcome import Outcome, read_outcome
 
 ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
+PROGRESS_EVERY = 25  # seconds
 QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
 FAULTS = "docs/faults.md"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
@@ -203,7 +207,7 @@ PARTS = (
         "the simulated node against recordings of the product",
         ("tests/contract", "-n", "4"),
         always=False,
-        settings=(RETRY_MARKED,),
+        settings=(RETRY_MARKED, SAME_ORDER),
     ),
     Part(
         "faults",
@@ -229,22 +233,64 @@ class Finished:
     seconds: float
 
 
+def say(text: str) -> None:
+    """In one write, so that the lines of several threads stay whole."""
+    print(f"{text}\n", end="", flush=True)
+
+
+def progress_file(part: Part) -> Path:
+    """It exists while the part runs."""
+    return REPORTS / f"{part.name}.progress"
+
+
+def progress_line(parts: list[Part], seconds: float) -> str:
+    running = []
+    for part in parts:
+        with suppress(FileNotFoundError):
+            running.append(f"{part.name}: {progress_file(part).read_text() or 'running'}")
+    return f"--- after {seconds:.0f} s: {', '.join(running)}"
+
+
+@contextmanager
+def showing_progress(parts: list[Part], every: float = PROGRESS_EVERY) -> Iterator[None]:
+    """Print a line now and then, because a part may be silent for long."""
+    start = time.monotonic()
+    has_ended = threading.Event()
+
+    def show() -> None:
+        while not has_ended.wait(every):
+            say(f"\n{progress_line(parts, time.monotonic() - start)}")
+
+    for part in parts:
+        progress_file(part).unlink(missing_ok=True)  # of a run that was stopped
+    thread = threading.Thread(target=show)
+    thread.start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+        thread.join()
+
+
 def run_part(part: Part) -> Finished:
     """A part that runs beside others prints its output only at its end."""
-    print(f"=== {part.name}: {part.what}", flush=True)
+    say(f"=== {part.name}: {part.what}")
     start = time.monotonic()
     report = REPORTS / f"{part.name}.xml"
     report.unlink(missing_ok=True)
+    progress_file(part).write_text("starting")
     priority = ("nice", "-n", "10") if part.beside else ()
     command = ["env", *part.settings, *priority, sys.executable, "-m", "pytest", *part.arguments]
     command += ["--color=no", "-rfER", "-p", "no:cacheprovider", f"--junitxml={report}"]
+    command.append(f"--progress={progress_file(part)}")
     if "-v" not in command:
         command.append("-q")
     captured = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} if part.beside else {}
     done = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, text=True, **captured)
+    progress_file(part).unlink(missing_ok=True)
     outcome = read_outcome(report, done.returncode)
     seconds = time.monotonic() - start
-    print(f"\n{done.stdout or ''}=== {part.name}: {outcome} in {seconds:.0f} s", flush=True)
+    say(f"\n{done.stdout or ''}=== {part.name}: {outcome} in {seconds:.0f} s")
     return Finished(outcome, seconds)
 
 
@@ -252,7 +298,7 @@ def run_parts(parts: list[Part]) -> dict[str, Finished]:
     """Run them in their order, and meanwhile those that only compute."""
     if len(parts) == 1:
         parts = [replace(parts[0], beside=False)]
-    with ThreadPoolExecutor(len(parts)) as pool:
+    with showing_progress(parts), ThreadPoolExecutor(len(parts)) as pool:
         begun = {part.name: pool.submit(run_part, part) for part in parts if part.beside}
         results = {part.name: run_part(part) for part in parts if not part.beside}
     results.update((name, future.result()) for name, future in begun.items())

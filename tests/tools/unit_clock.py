@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A pytest plugin: the unit tests run in virtual time (tests/README.md)."""
+"""A pytest plugin: unit and contract tests run in virtual time (tests/README.md)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ import pytest
 from virtual_waits import virtual_time
 
 TESTS = Path(__file__).resolve().parents[1]
-FOLDERS = (f"{TESTS}/unit/", f"{TESTS}/released/")
+FOLDERS = (f"{TESTS}/unit/", f"{TESTS}/released/", f"{TESTS}/contract/")
 TIME_FACTOR = 0.04  # of most simulated clusters
 
 

@@ -54,6 +54,7 @@ class VirtualClock:
     def __init__(self) -> None:
         self.now = 1e8  # far ahead of the real one, so threads outside see no deadline pass
         self.own = Own()
+        self.test: Participant | None = None  # the thread that runs the tests
         self.children: list[Popen] = []
         self._epoch = real_time() - self.now
         self._waiting: list[Participant] = []
@@ -63,12 +64,18 @@ class VirtualClock:
         return self.now
 
     def time(self) -> float:
-        """Never behind the real date, which files and certificates have."""
-        self._epoch = max(self._epoch, real_time() - self.now)
+        """Keeps up with the real date, which files have, but never jumps while timers run.
+
+        After a jump, an event would look older than it is for the timer that it has started.
+        """
+        if self._next_deadline() == math.inf and self.own.participant is self.test:
+            self._epoch = max(self._epoch, real_time() - self.now)
         return self._epoch + self.monotonic()
 
     def set_date(self) -> None:
-        """Go back to the real date, unless timers run."""
+        """Begin a test at the real date. While timers run, the date does not go back."""
+        self.test = self.own.participant
+        self._epoch = max(self._epoch, real_time() - self.now)
         if self._next_deadline() == math.inf:
             self.now = float(math.ceil(self.now))
             self._epoch = real_time() - self.now

@@ -12,7 +12,9 @@ import runpy
 import shutil
 import subprocess
 import sys
+import time
 from collections import Counter
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -130,6 +132,23 @@ def test_ci_may_not_skip_the_sandbox(tmp_path):
 
 def test_a_run_without_a_report_has_failed(tmp_path):
     assert read_outcome(tmp_path / "report.xml", 0).failed == 1
+
+
+def test_progress_is_shown_while_only_a_silent_part_is_left(tmp_path, monkeypatch, capsys):
+    runner = runpy.run_path(str(ROOT / "tests/tools/run.py"))
+
+    def silent_pytest(command, **_options):
+        if "nice" in command:
+            (tmp_path / "tree.progress").write_text("1 of 2 tests")
+            time.sleep(100)
+        return subprocess.CompletedProcess(command, 0)
+
+    monkeypatch.setitem(runner["run_parts"].__globals__, "REPORTS", tmp_path)
+    monkeypatch.setattr(subprocess, "run", silent_pytest)
+    runner["run_parts"]([part for part in runner["PARTS"] if part.name in ("tree", "gates")])
+    shown = re.findall(r"^--- after (\d+) s: tree: 1 of 2 tests$", capsys.readouterr().out, re.M)
+    moments = [0, *map(int, shown), 100]
+    assert max(later - earlier for earlier, later in pairwise(moments)) <= 30
 
 
 def test_every_part_runs_for_each_change_or_weekly():

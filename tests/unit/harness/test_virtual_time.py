@@ -13,6 +13,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+import virtual_clock
 from direct_reads import read_directly
 from simnode.testing import SimCluster
 from virtual_clock import real_sleep
@@ -48,6 +49,17 @@ def test_a_slow_thread_does_not_cause_a_timeout():
         ours.settimeout(DAY)
         with pytest.raises(TimeoutError):
             ours.recv(4)
+
+
+def test_the_date_keeps_up_with_a_slow_machine_only_while_no_timer_runs(monkeypatch):
+    timer = threading.Timer(DAY, list)
+    timer.start()
+    begun = time.time()
+    monkeypatch.setattr(virtual_clock, "real_time", lambda: begun + 60)
+    assert time.time() - begun < 1
+    timer.cancel()
+    timer.join()
+    assert time.time() - begun == pytest.approx(60, abs=1)
 
 
 def test_a_child_process_gets_its_real_time():
