@@ -19,6 +19,7 @@ import json
 import os
 import pwd
 import re
+import runpy
 import shlex
 import socket
 import subprocess
@@ -74,7 +75,10 @@ def _run_here(host, name, arguments):
     _pass_commands_to_test(host)
     _pretend_to_be_root()
     HostFolder(os.path.join(os.environ[FOLDER_VARIABLE], host)).enter()
-    module.main()
+    if hasattr(module, "main"):
+        module.main()
+    else:
+        runpy.run_module(name, run_name="__main__")
 
 
 def _do_nothing(*_arguments, **_options):

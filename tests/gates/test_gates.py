@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import time
 from contextlib import closing
 from functools import partial
@@ -14,6 +15,7 @@ from functools import partial
 import pytest
 from local_hosts import LocalHosts, play
 from support.clusters.routed import blueprint
+from support.files.stored_states import STORED
 from support.plays.gate_checks import OTHER_HEAP, active_instances, assert_stopped, deploy_cart
 
 API_KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
@@ -96,27 +98,51 @@ def test_two_running_members_do_not_reboot_at_once(hosts):
     assert not run.of_task("Reboot the host")
 
 
-def test_a_confirmed_removal_lowers_the_counts(hosts):
-    """The plan is given, because to make one takes most of the time of the next test."""
-    deploy_cart(hosts.cluster, instances=3)
+def confirmation_of_a_removal(**variables):
+    """The plan is given, because to make one takes most of the time of a run."""
+    plan = {"anew": False, "save": False, "slice_instances": 2, "steps": [{"most_instances": 0}]}
     planned = {
         "aether_change": "remove",
         "aether_remove": "n3",
         "aether_lock": False,
-        "aether__host_plan": {"confirmation": "", "lowers_counts": True},
-        "aether__plan": {
-            "plan": {
-                "anew": False,
-                "save": False,
-                "slice_instances": 2,
-                "steps": [{"most_instances": 0}],
-            }
-        },
+        "aether__host_plan": {"confirmation": "n3", "lowers_counts": True},
+        "aether__inventory": {"job": {"can_ask": False}},
+        "aether__plan": {"plan": plan},
     }
     confirm = {"name": "pragmatica.aether.aether_plan", "tasks_from": "confirm.yml"}
-    run = hosts.run([play(hosts="n1", tasks=[{"import_role": confirm, "vars": planned}])])
+    return [play(hosts="n1", tasks=[{"import_role": confirm, "vars": {**planned, **variables}}])]
+
+
+def test_a_removal_lowers_the_counts_only_once_it_is_confirmed(hosts):
+    deploy_cart(hosts.cluster, instances=3)
+    assert_stopped(hosts.run(confirmation_of_a_removal()), "n1", "Refuse without a confirmation")
+    assert hosts.run(confirmation_of_a_removal(aether_yes=True)).code == 0
+    assert active_instances(hosts.cluster) == 2
+
+
+def test_a_second_plan_keeps_the_room_of_the_first(hosts):
+    deploy_cart(hosts.cluster, instances=3)
+    look = {"name": "pragmatica.aether.aether_install", "tasks_from": "host.yml"}
+    room = {"pragmatica.aether._aether_counts": {"most_instances": 2}, "run_once": True}
+    again = {"name": "pragmatica.aether.aether_plan", "tasks_from": "plan_again.yml"}
+    planned = {"aether_change": "restart", "aether__plan": {}}
+    tasks = [{"import_role": look}, room, {"import_role": again}]
+    run = hosts.run([play(serial=None, tasks=tasks, vars=planned)])
     assert run.code == 0
     assert active_instances(hosts.cluster) == 2
+
+
+def test_a_saved_state_is_read_on_the_host_that_has_it(hosts):
+    for name in hosts.cluster.ids:
+        hosts.cluster.set(name, artifacts="")  # each member has the JAR of any slice
+    path = "/var/lib/aether-state/newest"
+    shutil.copytree(STORED / "latest" / "keeper", hosts["n2"].path(path))
+    chosen = {"aether__choice": {"host": "n2", "path": path}}
+    restore = {"name": "pragmatica.aether.aether_keeper", "tasks_from": "restore.yml"}
+    hosts.variables["aether_overrides"] = {"shop.password": "again"}
+    run = hosts.run([play(serial=None, tasks=[{"import_role": restore, "vars": chosen}])])
+    assert run.code == 0
+    assert active_instances(hosts.cluster) == 4
 
 
 @pytest.mark.slow

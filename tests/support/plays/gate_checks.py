@@ -24,5 +24,9 @@ def active_instances(cluster):
 
 
 def deploy_cart(cluster, instances):
+    """As if long ago: after recent starts, a change would wait for repeated writes."""
     cluster.post("n1", "/api/blueprint", blueprint("shop", cart=instances))
     cluster.wait(lambda: active_instances(cluster) == instances, "the instances")
+    cluster.wait_for_quiet()
+    for node in cluster.nodes.values():
+        node.events.clear()
