@@ -34,6 +34,7 @@ make_importable()  # now, because pytest reads the other conftest.py files befor
 
 def pytest_addoption(parser):
     parser.addoption("--progress", type=Path, help="write here how many tests have ended")
+    parser.addoption("--kept", type=Path, help="keep here which files have passed, and run those no more")
 
 
 def pytest_configure(config):
@@ -44,7 +45,7 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    for plugin in ("unit_clock", "retries", "without_sandbox", "part_progress"):
+    for plugin in ("unit_clock", "retries", "without_sandbox", "part_progress", "kept_results"):
         config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.
     settings.register_profile("patient", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow])

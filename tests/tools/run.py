@@ -10,6 +10,7 @@ Each part is one run of pytest.
 from __future__ import annotations
 
 import argparse
+import hashlib
 import os
 import subprocess
 import sys
@@ -272,6 +273,36 @@ def showing_progress(parts: list[Part], every: float = PROGRESS_EVERY) -> Iterat
         thread.join()
 
 
+def version_of_code() -> str | None:
+    """Name the commit, with the changes to it. The tests themselves write the table of faults."""
+    changes = ("diff", "HEAD", "--", ".", f":!{FAULTS}")
+    try:
+        commit, difference = (
+            subprocess.run(["git", *words], cwd=ROOT, capture_output=True, check=True).stdout
+            for words in (("rev-parse", "--short=12", "HEAD"), changes)
+        )
+    except (OSError, subprocess.CalledProcessError):
+        return None
+    sign = f"-{hashlib.sha256(difference).hexdigest()[:8]}" if difference else ""
+    return commit.decode().strip() + sign
+
+
+def keeping_results(parts: list[Part], continues: bool) -> list[Part]:
+    """Let the longer parts keep their results. Unless they continue, they begin without any."""
+    version = None if all(part.always for part in parts) else version_of_code()
+    prepared = []
+    for part in parts:
+        if version and not part.always:
+            kept = REPORTS / f"{part.name}-{version}.kept"
+            if not continues:
+                kept.unlink(missing_ok=True)
+            elif not kept.exists():
+                say(f"{part.name} has no results of {version}, so it runs from its beginning.")
+            part = replace(part, arguments=(*part.arguments, f"--kept={kept}"))
+        prepared.append(part)
+    return prepared
+
+
 def run_part(part: Part) -> Finished:
     """A part that runs beside others prints its output only at its end."""
     say(f"=== {part.name}: {part.what}")
@@ -314,10 +345,18 @@ def parse(argv: list[str]) -> argparse.Namespace:
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--all", action="store_true", help="also the parts that take longer")
+    parser.add_argument(
+        "--continue",
+        dest="continues",
+        action="store_true",
+        help="in those parts, skip the files that have passed with this code, and count them",
+    )
     parser.add_argument("parts", nargs="*", metavar="PART", help="a part, or a file of tests")
     options = parser.parse_args(argv)
     options.files = [name for name in options.parts if "/" in name]
     options.parts = [FORMER.get(name, name) for name in options.parts if "/" not in name]
+    if options.continues and not version_of_code():
+        parser.error("--continue needs git and a clone, to know that the code is the same")
     known = [part.name for part in PARTS]
     if unknown := sorted(set(options.parts) - set(known)):
         parser.error(f"there is no part {', '.join(unknown)}; the parts are {', '.join(known)}")
@@ -363,7 +402,7 @@ def main(argv: list[str]) -> int:
     REPORTS.mkdir(parents=True, exist_ok=True)
     set_environment(options.all)
     start = time.monotonic()
-    results = run_parts(chosen_parts(options))
+    results = run_parts(keeping_results(chosen_parts(options), options.continues))
     total = sum((done.outcome for done in results.values()), Outcome())
     print("", *total.remarks(), sep="\n")
     for name, done in results.items():

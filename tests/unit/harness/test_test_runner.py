@@ -130,6 +130,65 @@ def test_ci_may_not_skip_the_sandbox(tmp_path):
     assert str(outcome) == "0 passed, 1 failed, 0 retried, 0 skipped"
 
 
+FILES_OF_A_PART = {
+    "conftest.py": """
+from pathlib import Path
+from faults.conftest import ROWS, Rows, pytest_sessionfinish
+
+def pytest_addoption(parser):
+    for name in ("--kept", "--faults-table", "--faults-table-lines"):
+        parser.addoption(name, type=Path)
+
+def pytest_configure(config):
+    config.stash[ROWS] = Rows()
+    config.pluginmanager.register(config.stash[ROWS])
+""",
+    "test_first.py": """
+import pytest
+
+def test_once(request):
+    open("first", "x").close()
+    request.node.user_properties.append(("fault", ("first", "row")))
+
+def test_skipped():
+    pytest.skip("not here")
+""",
+    "test_second.py": """
+import os
+
+def test_each_time():
+    with open("second", "a") as file:
+        file.write("ran ")
+
+def test_until_fixed(request):
+    assert os.path.exists("fixed")
+    request.node.user_properties.append(("fault", ("second", "row")))
+""",
+}
+
+
+@pytest.mark.processes
+@pytest.mark.parametrize("workers", ["0", "2"])
+def test_a_part_continues_with_the_files_that_have_not_passed(tmp_path, workers):
+    for name, text in FILES_OF_A_PART.items():
+        (tmp_path / name).write_text(text)
+    settings = {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTHONPATH": os.pathsep.join(sys.path)}
+    command = [sys.executable, "-m", "pytest", "-pxdist.plugin", "-pkept_results", "-n", workers]
+    command += ["--kept=kept", "--faults-table=table.md", "--junitxml=report.xml"]
+
+    def outcome():
+        code = subprocess.run(command, cwd=tmp_path, env=settings).returncode
+        return str(read_outcome(tmp_path / "report.xml", code))
+
+    assert outcome() == "2 passed, 1 failed, 0 retried, 1 skipped"
+    (tmp_path / "fixed").touch()
+    for _again in range(2):
+        assert outcome() == "3 passed, 0 failed, 0 retried, 1 skipped"
+        assert (tmp_path / "table.md").read_text().endswith("| first | row |\n| second | row |\n")
+        assert (tmp_path / "second").read_text() == "ran ran "
+        (tmp_path / "table.md").unlink()
+
+
 def test_a_run_without_a_report_has_failed(tmp_path):
     assert read_outcome(tmp_path / "report.xml", 0).failed == 1
 
