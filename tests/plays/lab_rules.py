@@ -23,7 +23,7 @@ from support.clusters.snapshots import EXTRAS, read_notes
 
 # The others have several stages, or are a test's own.
 WITH_ONE_PLAN = ("site", "add_node", "remove_node", "rolling_restart", "upgrade")
-PLAN = re.compile(r"^TASK \[.*Show or refuse the plan\].*\n(?:\[.*\n)*(\w+)", re.M)
+PLAN = re.compile(r"^TASK \[[^\n]*Show or refuse the plan\].*?^(ok|fatal): ", re.M | re.S)
 PATIENCE = 0.5  # seconds; a test may have made the member hang
 
 
@@ -40,7 +40,7 @@ def calm_snapshot(lab, hosts) -> Snapshot | None:
             for entry in slices["slices"]
         }
         has_notes = overrides.get(EXTRAS) or read_notes(_note_files(lab))
-    except (OSError, ValueError, KeyError, http.client.HTTPException):
+    except (OSError, ValueError, KeyError, TypeError, http.client.HTTPException):
         return None
     if has_notes or not is_complete or status["leader"] == "none":
         return None
