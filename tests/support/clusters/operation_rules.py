@@ -36,15 +36,16 @@ def run_by_the_rules(
     def look():
         return snapshot(cluster, [file for folder in folders for file in folder.glob("*.json")])
 
+    is_dry_run = check_mode or bool(params.get("validate_only"))
     before = look()
     try:
         result = run()
     except Exception as error:
-        if check_mode or _is_refusal(error):
-            check_nothing_written(before, look(), check_mode)
+        if is_dry_run or _is_refusal(error):
+            check_nothing_written(before, look(), is_dry_run)
         raise
-    if check_mode:
-        check_nothing_written(before, look(), is_dry_run=True)
+    if is_dry_run:
+        check_nothing_written(before, look(), is_dry_run)
     elif promises := _promises(name, params):
         is_put_off = not result["changed"] and len(before.routes) < len(cluster.nodes)
         if not is_put_off:  # until the members that are down have started

@@ -132,7 +132,9 @@ def _wrong_counts(
         return
     lowered = {a for note in _held_notes(after, promises).values() for a in note.restores}
     members = len(after.routes)
-    for artifact, wanted in {**before.without_debts(members), **promises.counts}.items():
+    promised = set(map(_name_of, promises.counts))  # another version of them is replaced
+    others = {a: n for a, n in before.without_debts(members).items() if _name_of(a) not in promised}
+    for artifact, wanted in {**others, **promises.counts}.items():
         found = after.counts.get(artifact, Count(0))
         if artifact in lowered:
             found = after.without_debts(members).get(artifact, found)
