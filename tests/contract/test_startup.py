@@ -110,6 +110,8 @@ def prepared(release, case, folder):
     """(the recording, the ports it has here, its arguments), with its aether.toml and the port that it finds taken."""
     recorded = json.loads((RECORDINGS / release / "startup" / (case + ".json")).read_text())
     ports = free_ports()
+    while CLUSTER_PORT - 2 <= ports[1] <= MANAGEMENT_PORT + 2:  # plain() would take a recorded peer's port for this one
+        ports = free_ports()
     (folder / "aether.toml").write_text(ported(recorded["toml"] or "", ports))
     kind, port = {"management": (socket.SOCK_STREAM, ports[1]), "cluster": (socket.SOCK_DGRAM, ports[0]), "gossip": (socket.SOCK_DGRAM, ports[0] + 100)}[OCCUPIED.get(case, "cluster")]
     with socket.socket(socket.AF_INET, kind) as taken:
