@@ -52,6 +52,7 @@ from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
 from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
+from .hosts.former_ports import former_ports
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
 from .inventory.variables import as_list, refusing
@@ -220,6 +221,8 @@ class OperationAction(ActionBase):
         for option in getattr(operation, "FILE_OPTIONS", ()):  # it may be relative to the play
             if options.get(option) and not os.path.exists(options[option]):
                 options[option] = self._find_needle("files", options[option])
+        if needs_cluster(operation):
+            options["former_ports"] = former_ports(inventory, inventory.hosts)
 
         def on_host(module: str, given: Mapping[str, Any]) -> Data:
             """Run a module on the task's host."""

@@ -330,6 +330,13 @@ class HostResults:
         return None if planned_at is None else float(planned_at)
 
     @property
+    def has_finished_step(self) -> bool:
+        """A step with a sequence sets a fact, because the skipped plain one replaces its result."""
+        plain_step = self._result("aether__changed")
+        is_changed = bool(plain_step.get("changed")) and not plain_step.get("failed")
+        return is_changed or "aether__finished" in self._variables
+
+    @property
     def steps_left(self) -> Result:
         """What was left to do when aether_window ended the changes at this host."""
         return self._result("aether__left")

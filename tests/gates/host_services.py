@@ -64,6 +64,8 @@ class Host:
     def start(self):
         peers = next(word for word in self._command() if word.startswith("--peers="))
         ids = re.findall(r"[=,]([^:]+):", peers)
+        port = int(re.search(r"--management-port=(\d+)", self.read(UNIT))[1])
+        self.cluster.ports[self.name] = self.cluster.ports[self.name][0], port
         self.cluster.start(self.name, ids, **self.switches)
         self.starts.append(self.name)
         self.show_process()

@@ -37,7 +37,7 @@ from weakref import WeakSet
 from ..basics.errors import AetherError
 from .admin_key import admin_key
 from .deadlines import Deadline, within
-from .endpoints import Endpoint, EndpointTrouble
+from .endpoints import Endpoint, EndpointTrouble, at_port
 from .exchange import REQUEST_ID, Connections, Incoming, NoResponse, Outgoing
 from .request_log import Request, log_request
 from .routing import Way, current_way
@@ -138,7 +138,8 @@ class Client:
     ``connect_timeout``: seconds until a connection fails. ``read_timeout``: seconds without a byte
     until an endpoint counts as hanging. One request with its retries never takes longer than the
     sum of both. ``allow_writes``: False in check mode. The client then refuses writes. ``tls``: the
-    options of ``tls_context``.
+    options of ``tls_context``. ``former_ports``: ``HOST:PORT`` of an endpoint -> the port on which
+    its node listens until it restarts.
     """
 
     def __init__(
@@ -150,6 +151,7 @@ class Client:
         use_proxy: bool = False,
         allow_writes: bool = True,
         transport: Any = None,
+        former_ports: Mapping[str, int] | None = None,
         **tls: Any,
     ):
         if use_proxy and HTTPX_ERROR:
@@ -157,6 +159,7 @@ class Client:
         self.endpoints = tuple(endpoints)
         self.names = {endpoint.name for endpoint in endpoints}  # of all known members
         self.allow_writes = allow_writes
+        self._former_ports = former_ports or {}
         self._timeouts = connect_timeout, read_timeout
         self._use_proxy, self._transport, self._sleep = use_proxy, transport, time.sleep
         self.way = None if use_proxy else current_way()
@@ -296,6 +299,23 @@ class Client:
 
         ``headers``: beside the usual ones. Raises EndpointTrouble if there is no answer.
         """
+        if former_port := self._former_ports.get(endpoint.url.partition("://")[2]):
+            # First, because another program may have the new port. Without a connection nothing
+            # was sent, so a write may go to the other port, too.
+            with contextlib.suppress(NoConnection):
+                former = at_port(endpoint, former_port)
+                return self._send_with_key(former, method, path, body, headers, most)
+        return self._send_with_key(endpoint, method, path, body, headers, most)
+
+    def _send_with_key(
+        self,
+        endpoint: Endpoint,
+        method: str,
+        path: str,
+        body: Any,
+        headers: Mapping[str, str] | None,
+        most: int,
+    ) -> Answer:
         may_add_key = self._may_use_admin_key and not self.sends_admin_key and not headers
         answer = self._send(endpoint, method, path, body, headers, most)
         if answer.status != 401 or not may_add_key:

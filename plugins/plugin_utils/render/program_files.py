@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 import re
 import tomllib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from importlib.util import resolve_name
 from pathlib import Path, PurePosixPath
 from typing import Any
@@ -78,8 +78,19 @@ def options_of(cluster: Sequence[Member], api: str) -> Data:
     }
 
 
-def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> list[Data]:
-    """``variables``: those of the host. ``me``: the id of its node."""
+def keeper_files(
+    variables: Variables,
+    cluster: Sequence[Member],
+    me: str,
+    former_ports: Mapping[str, int] | None = None,
+) -> list[Data]:
+    """``variables``: those of the host. ``me``: the id of its node.
+
+    ``former_ports``: of members that have yet to restart with another management port.
+    """
+    connection = options_of(cluster, value_of("aether_api", variables))
+    if former_ports:
+        connection["former_ports"] = dict(former_ports)
 
     def of(name: str) -> Any:
         return value_of("aether_" + name, variables)
@@ -105,7 +116,7 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "start_environment": "/run/%s/start.env" % node,
         "listen": of("keeper_listen"),
         "port": of("keeper_port"),
-        "options": options_of(cluster, of("api")),
+        "options": connection,
     }
     uses_tls = any("https:" in member["endpoint"] for member in cluster)
     # Without a key of its own, the keeper may need the one that follows from the secret.

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ..hosts.former_ports import former_ports
 from ..inventory.cluster import Inventory, cluster_name, members_of
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
@@ -70,7 +71,8 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     fences = change == "replace" and bool(variables.get("aether_old_host"))
     confirmation = _confirmation(plan, variables, cluster)
     asks = bool(confirmation) and not value_of("aether_yes", variables)
-    needs_keepers = has_keys or value_of("aether_graceful", variables)
+    changes_port = bool(plan.steps and former_ports(inventory, inventory.hosts))
+    needs_keepers = has_keys or changes_port or value_of("aether_graceful", variables)
     own_steps = [step for step in plan.steps if step.host == variables.host]
     starts_node = any(step.action != "stop" for step in own_steps)
     copying = next((step for step in own_steps if step.release_from), None)

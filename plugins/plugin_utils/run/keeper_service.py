@@ -20,6 +20,7 @@ from ...module_utils.host.installed.written_files import unpacked
 from ...module_utils.host.notes.maintenance import MARK
 from ...module_utils.saving.saved import newer_format
 from ..collection_version import collection_version, is_newer
+from ..hosts.former_ports import former_ports
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of
 from ..inventory.default_key import default_key
 from ..inventory.variables import Variables, options, value_of
@@ -61,7 +62,8 @@ def keeper_service(
     _check_downgrade(variables.host, run.own.inspection or HostResults(variables).keeper_inspection)
     if not run.is_planned:  # a plan has compared the inventory with the peer lists
         _check_members(inventory, members)
-    files = keeper_files(_settings(inventory, run), members, own["id"])
+    ports = former_ports(inventory, _not_restarted(run, members))
+    files = keeper_files(_settings(inventory, run), members, own["id"], ports)
     if not run.own.has_keeper_role_run and has_files(run.own.running_keeper, files):
         return None
     started = {
@@ -78,6 +80,13 @@ def keeper_service(
     stale_mark = f"{value_of('aether_install_dir', variables)}/{MARK}"
     absent = [stale_mark] if run.is_planned else []
     return {**started, "timeout": START_TIMEOUT, "enabled": True, "absent": absent}
+
+
+def _not_restarted(run: RunState, members: Sequence[Member]) -> list[str]:
+    """List the hosts whose nodes still run as the inspection has found them."""
+    starting = {step.host for step in run.plan.steps if step.action != "stop"}
+    restarted = {host for host in starting if run.of(host).has_finished_step}
+    return [member["host"] for member in members if member["host"] not in restarted]
 
 
 def _check_members(inventory: Inventory, members: Sequence[Member]) -> None:

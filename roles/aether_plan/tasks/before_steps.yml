@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A keeper of an earlier version ignores the maintenance mark, and may have a key that is about to go.
+# A keeper of an earlier version ignores the maintenance mark, and may have a key or a port that is about to go.
 - name: Update the keepers before the first member stops
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper

@@ -28,7 +28,7 @@ from ..config.startup import placeholders
 from ..system.liveness import reacts
 from ..system.machine import read_text
 from ..system.ports import GOSSIP_OFFSET
-from ..system.process import Process, config_in, jar_in, processes
+from ..system.process import Process, config_in, jar_in, management_port_in, processes
 from ..system.systemd import read_environment, read_options
 from ..system.unit import Unit, UnitFiles, main_process, properties
 from .running import SECRET_OPTIONS, without_secrets
@@ -77,17 +77,22 @@ def use_of(protocol: str, port: int, unit: Unit) -> Data:
     }
 
 
+def _management_port(module: Any, unit: Unit) -> int:
+    """After a rollback, the node has its previous port instead of the inventory's."""
+    return management_port_in(command_of(unit)) or int(module.params["management_port"])
+
+
 def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:
     """The properties of the service ``settle`` seconds after it has reacted.
 
     Or as soon as it has ended, or ``timeout`` is over.
     """
-    port = module.params["management_port"]
 
     def is_decided() -> bool:
         unit = properties(module)
         if ended(unit):
             return True
+        port = _management_port(module, unit)
         has_reacted = use_of("tcp", port, unit)["state"] == "service" and reacts(port) is not False
         time.sleep(settle if has_reacted else 0)
         return has_reacted
@@ -189,7 +194,7 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
     """
     unit, port = wait(module, timeout, settle), module.params["cluster_port"]
     command, running = command_of(unit), not ended(unit)
-    is_listening = use_of("tcp", module.params["management_port"], unit)["state"] == "service"
+    is_listening = use_of("tcp", _management_port(module, unit), unit)["state"] == "service"
     jar, digest = jar_of(module, unit, command)
     config = config_in(command)
     text, environment = read_text(config), main_process(unit).environment

@@ -111,6 +111,12 @@ class Process:
                 yield target
 
 
+def management_port_in(command: Sequence[str]) -> int | None:
+    """Return the port that a node's arguments name. None if they name none."""
+    found = re.search(r" --management-port=(\d+)", " ".join(command))
+    return int(found[1]) if found else None
+
+
 def jar_in(command: Sequence[str]) -> str:
     return command[command.index("-jar") + 1] if "-jar" in command[:-1] else ""
 

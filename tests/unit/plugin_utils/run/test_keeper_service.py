@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 
 import pytest
 from ansible.errors import AnsibleError
@@ -102,3 +103,29 @@ def test_an_older_inventory_does_not_make_a_keeper_forget_members():
 )
 def test_a_peer_list_that_may_name_previous_members_refuses_no_keeper(reason):
     assert without_a_plan(**reason)["state"] == "started"
+
+
+@pytest.mark.parametrize(
+    ("results", "ports"),
+    [
+        ({}, {"n1:8081": 8080, "n2:8081": 8080}),
+        (
+            {"aether__changed": {"changed": True, "failed": True}},
+            {"n1:8081": 8080, "n2:8081": 8080},
+        ),
+        ({"aether__changed": {"changed": True}}, {"n2:8081": 8080}),
+        ({"aether__changed": {"skipped": True}, "aether__finished": "now"}, {"n2:8081": 8080}),
+    ],
+)
+def test_a_keeper_knows_the_former_port_until_a_step_has_restarted_the_member(results, ports):
+    plan = {"members": ["n1", "n2"], "steps": [{"node": "n1", "host": "n1", "action": "restart"}]}
+    inspection = {"python": "/usr/bin/python3", "command": ["java", "--management-port=8080"]}
+    common = {"aether__plan": {"plan": plan}, "aether__host": inspection, **results}
+    hosts = {
+        name: {"inventory_hostname": name, "aether_management_port": 8081, **common}
+        for name in ("n1", "n2")
+    }
+    task = {**hosts["n1"], "hostvars": hosts, "groups": {"aether_nodes": list(hosts)}}
+    files = keeper_service(Inventory(task), False)["files"]
+    config = next(file for file in files if file["path"].endswith("keeper.json"))
+    assert json.loads(config["content"])["options"]["former_ports"] == ports
