@@ -90,7 +90,7 @@ left_behind:
   version_added: 0.6.0
   elements: str
 configured_ports:
-  description: The ports in the node's files, by the names of their variables.
+  description: The ports in the files of the node and its keeper, by the names of their variables.
   returned: always
   type: dict
   version_added: 0.6.0
@@ -153,6 +153,17 @@ enabled:
   description: Whether the service starts at boot.
   returned: always
   type: bool
+masked:
+  description: Which services of the node and its keeper are masked.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.13.0
+keeper_disabled:
+  description: Whether a keeper is installed, and does not start at boot.
+  returned: always
+  type: bool
+  version_added: 0.13.0
 reload_needed:
   description: Whether the unit of the service has changed since systemd read it.
   returned: always

@@ -335,7 +335,7 @@ from ..module_utils.host.notes.locking import change_lock
 from ..module_utils.host.notes.notes import SOON
 from ..module_utils.host.system.liveness import keeper_hangs
 from ..module_utils.host.system.machine import read_text
-from ..module_utils.host.system.unit import UNIT, properties
+from ..module_utils.host.system.unit import UNIT, UNMASK, is_masked, properties
 from ..module_utils.host.uninstall.removal import purge
 
 COMMANDS = {"started": "start", "restarted": "restart", "stopped": "stop"}
@@ -415,6 +415,9 @@ def main() -> None:
         check_node(module, service, given["node_id"])
     if not (given["replace_foreign"] or given["former"]):
         refuse_foreign(module, overwritten(given["files"]))
+    if state != "stopped" and given["files"] and is_masked(service):
+        text = f"No changes were made on this host: {service} is masked. {UNMASK % service}"
+        module.fail_json(msg=with_code(text, "masked"))
     if given["lock"]:
         change_lock(module, "kept", **given["lock"])
     files, snapshot, noted = WrittenFiles(module), given["snapshot"], {}

@@ -25,6 +25,14 @@ REPLACE = (
     " aether_tls_own_ca, run the playbook authority). Then run rolling_restart with"
     " -e aether_validate_certs=false"
 )
+USES_HTTP = (
+    "it uses plain HTTP. Write http:// in its endpoint, or correct aether_tls. To turn TLS on, run"
+    " full_restart with -e aether_tls_before=false"
+)
+USES_HTTPS = (
+    "it uses HTTPS. Write https:// in its endpoint, or correct aether_tls. To turn TLS off, run"
+    " full_restart with -e aether_tls_before=true"
+)
 # Texts of OpenSSL and of answers, and their meaning. The first match counts. Alerts come from the
 # node, other texts from this side.
 MEANINGS = (
@@ -64,7 +72,7 @@ MEANINGS = (
     ),
     (
         r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request",
-        "it uses plain HTTP. Write http:// in its endpoint",
+        USES_HTTP,
     ),
 )
 
@@ -153,7 +161,7 @@ def tls_trouble(
     text = said.lower()
     if not endpoint.url.startswith("https:"):
         uses_tls = is_cut and _speaks_tls(endpoint.url, timeout, way)
-        return "it uses HTTPS. Write https:// in its endpoint" if uses_tls else ""
+        return USES_HTTPS if uses_tls else ""
     if "ssl" not in text and "certificate" not in text:
         return ""
     for pattern, meaning in MEANINGS:

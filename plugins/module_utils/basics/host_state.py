@@ -41,6 +41,8 @@ class HostState:
     # The unit and the configuration
     active: bool = False
     enabled: bool = False
+    masked: Sequence[str] = ()
+    keeper_disabled: bool = False
     fenced: bool = False
     reload_needed: bool = False
     has_secrets: bool = False

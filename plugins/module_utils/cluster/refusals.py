@@ -48,6 +48,12 @@ REFUSALS = {
         "%s is connected to the members and not in aether_nodes. Add it, or stop its service. A"
         " node that has just stopped disappears within half a minute."
     ),
+    "outdated_node": (
+        "%s: the node runs with an old peer list, and the cluster has continued without it. What"
+        " was written only to that node is lost when it stops. Stop it, and then add it with"
+        " add_node or take it out of the inventory. With the default names, run on its host:"
+        "\nsystemctl disable --now aether-keeper aether"
+    ),
     "still_alive": (
         "%s is still connected to the members: it runs, or died less than half a minute ago."
         " Stop its service for good, and run the playbook again."

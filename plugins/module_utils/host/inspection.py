@@ -42,8 +42,18 @@ from .system import machine
 from .system.crashes import recent_crashes
 from .system.liveness import hangs, keeper_hangs
 from .system.machine import read_text
+from .system.process import management_port_in
 from .system.runtimes import find_java, find_python
-from .system.unit import FENCE, UNIT, main_process, named_in, properties
+from .system.unit import (
+    FENCE,
+    UNIT,
+    is_masked,
+    is_own,
+    main_process,
+    named_in,
+    properties,
+    starts_at_boot,
+)
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
@@ -101,13 +111,17 @@ def running_keeper(module: Any, service: str) -> dict[str, str]:
         started = main_process(properties(module, service)).started
     except IndexError:  # it has no process
         return {}
-    is_enabled = os.path.exists(f"/etc/systemd/system/multi-user.target.wants/{service}.service")
+    is_enabled = starts_at_boot(service)
     is_marked = os.path.exists(f"{module.params['install_dir']}/{MARK}")
     if is_marked or not is_enabled or time.time() - started < STEADY_AFTER or keeper_hangs(service):
         return {}
     program = glob(f"/opt/{service}/**/*.py", recursive=True)
     paths = [UNIT % service, *glob(f"/etc/{service}/*"), *program]
     return {path: described(module, path) for path in paths if os.path.lexists(path)}
+
+
+def _is_disabled(service: str) -> bool:
+    return is_own(UNIT % service) and not starts_at_boot(service)
 
 
 def inspect_host(module: Any) -> HostState:
@@ -131,7 +145,12 @@ def inspect_host(module: Any) -> HostState:
     is_active = unit["ActiveState"] in ("active", "reloading")
     disk = Disk(data_dir + "/repository", user, given["state_dir"], data=data_dir)
     keeper = read_json(f"/etc/{given['keeper_service_name']}/keeper.json")
+    if given["keeper"] and isinstance(keeper.get("port"), int):
+        ports["aether_keeper_port"] = keeper["port"]
     saved_states = survey(given["state_dir"], keeper.get("cluster")) if given["keeper"] else {}
+    running = what_runs(given, unit)
+    port = management_port_in(running["command"]) or ports.get("aether_management_port")
+    keeper_services = [given["keeper_service_name"]] if given["keeper"] else []
     return HostState(
         java=java,
         java_version=java_version,
@@ -150,14 +169,16 @@ def inspect_host(module: Any) -> HostState:
         slice_jars=disk.survey(),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
         active=is_active,
-        hangs=is_active and hangs(ports.get("aether_management_port", UNNAMED_PORT)),
+        hangs=is_active and hangs(port or UNNAMED_PORT),
         crashes=recent_crashes(module, unit),
         enabled=unit["UnitFileState"] == "enabled",
+        masked=list(filter(is_masked, [service, *keeper_services])),
+        keeper_disabled=any(map(_is_disabled, keeper_services)),
         reload_needed=unit["NeedDaemonReload"] == "yes",
         has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),
         peers=peers_of(command),
         node_id=node_id_of(command),
-        **what_runs(given, unit),
+        **running,
         credentials=running_credentials(service, config_dir or given["config_dir"]),
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),

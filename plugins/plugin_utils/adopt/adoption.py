@@ -14,14 +14,14 @@ from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import Release, refusal
 from ...module_utils.host.config.configuration import values, variable
 from ...module_utils.host.notes.notes import COPIES
-from ...module_utils.operations.members.comparison import USE_PORT, port_change
+from ...module_utils.operations.members.comparison import port_change
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables, Variables, value_of
 from ..plain import plain
 from ..render.node_files import NodeFiles, app_roles
 from ..run_state import HostResults
 from .inventory_text import inventory_text
-from .node_variables import KEYS, NOT_CONFIG, RunningNode, address_of, api_keys, megabytes
+from .node_variables import KEYS, NOT_CONFIG, PORTS, RunningNode, address_of, api_keys, megabytes
 
 # With another value the node would be another member, or run twice.
 FIXED = ("aether_node_id", "aether_address", "aether_cluster_port", "aether_service_name")
@@ -109,7 +109,7 @@ class Member:
         if facts.get("folder", "/") not in ("/", folder):
             text = "The working directory becomes %s. Files that slices keep in %s stay there."
             yield text % (folder, facts["folder"])
-        for name in USE_PORT:
+        for name in PORTS:
             if self.variables[name] != value_of(name, self.given):
                 yield port_change(name, self.variables[name], value_of(name, self.given))
         if not facts["has_service"]:

@@ -43,6 +43,21 @@ def frozen_keepers(lab):
     yield "No keeper answers on the host of n1, n2"
 
 
+@case("no_keeper")
+def port_edited_by_hand(lab):
+    edit = 's/"port": 9186/"port": 9187/'
+    lab.pool.exec("n3", "sed", "-i", edit, "/etc/aether-keeper/keeper.json")
+    lab.pool.exec("n3", "systemctl", "restart", "aether-keeper")
+    assert "n3: aether_keeper_port changes from 9187 to 9186" in lab.play("status", THREE).text
+    yield "No keeper answers on the host of n3"
+
+
+@case("keeper_disabled")
+def disabled_keeper(lab):
+    lab.pool.exec("n2", "systemctl", "disable", "aether-keeper")
+    yield "n2: the keeper does not start at boot"
+
+
 @case("stale_lock")
 def killed_on_another_controller(lab):
     """The remedy also restarts a frozen keeper, although its files are in order."""
@@ -107,6 +122,16 @@ def only_one_copy(lab):
 def copy_to_give_up(lab):
     start_beside_one_copy(lab)
     yield "If you do not want it back"
+
+
+@case("tls_changed")
+def tls_turned_on(lab):
+    """It comes last, because the cluster keeps its TLS."""
+    lab.variables.update(aether_yes=True, aether_state_allow=["blueprint", "nothing"])
+    lab.speak("a-secret-of-this-cluster-4711")
+    for host in THREE:
+        lab.switch(host, tls_forms=True)
+    yield "The members run without TLS"
 
 
 def start_beside_one_copy(lab):

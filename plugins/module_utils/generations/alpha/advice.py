@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ...cluster.look import Look
 from ...cluster.plan import Want
-from ...cluster.refusals import MOST, SMALLEST
+from ...cluster.refusals import MOST, REFUSALS, SMALLEST
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
 from ...operations.status.lost_members import (
@@ -23,12 +23,14 @@ from ...operations.status.lost_members import (
 )
 from .order.changes import plan_changes
 from .order.ordering import members_of, short_lists
+from .order.outdated_nodes import outdated_nodes
 
 NOT_ADDED = (
     "The inventory has %s, and not every peer list does. If it was removed, take it out of the"
     " inventory. If its removal was interrupted, run remove_node again. Otherwise add it."
 )
 ONE_MORE = "For that, first add one more host, because the number of members must be odd."
+ONE_MORE_TO_ADD = "add_node needs one more host, because the number of members must be odd."
 JOINED_FIRST = (
     "The peer list of %s lacks a member, so a change has not finished. If that was a removal, run"
     " remove_node again. Otherwise resume add_node."
@@ -73,6 +75,9 @@ class Advice:
 def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = ()) -> list[ToFix]:
     """At most one entry for each member: the first finding, because it causes the others."""
     lists = {view.id: view.core_nodes for view in look.answering if view.core_nodes}
+    if outdated := outdated_nodes(lists):  # beside them, healthy members seem to be at fault
+        stop = of_nodes("outdated_node", outdated, REFUSALS["outdated_node"])
+        return stop if len(look.listed) % 2 else [*stop, ToFix("outdated_node", ONE_MORE_TO_ADD)]
     members = members_of(lists, look.ids) if lists else look.ids
     new = [i for i in look.ids if i not in members]
     to_add = [i for i in new if i not in workers]

@@ -29,6 +29,7 @@ UNIT_FOLDERS = (
     "/usr/local/lib/systemd/system",
     "/usr/lib/systemd/system",
 )
+UNMASK = "If it may run again, run this on the host: systemctl unmask %s"
 FENCE = "replaced.conf"  # the collection's only drop-in
 SETTING = re.compile(r"^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t]*$", re.M)
 WORD = re.compile(r"""(?:"(?:\\.|[^"\\])*"|'[^']*'|\S)+""")
@@ -148,6 +149,14 @@ def named_in(unit: str) -> dict[str, str]:
     """The keys of IN_UNIT that the text of a unit has."""
     found = {name: re.search(pattern, unit, re.M) for name, pattern in IN_UNIT.items()}
     return {name: os.path.normpath(match[1]) for name, match in found.items() if match}
+
+
+def is_masked(service: str) -> bool:
+    return os.path.realpath(UNIT % service) == os.devnull
+
+
+def starts_at_boot(service: str) -> bool:
+    return os.path.exists(f"/etc/systemd/system/multi-user.target.wants/{service}.service")
 
 
 def is_own(path: str) -> bool:

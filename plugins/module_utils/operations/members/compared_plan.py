@@ -19,6 +19,8 @@ from ...cluster.setting_changes import of_next_start
 from ..session import Session
 from .comparison import ENDED_BY_A_START, compare, merged
 
+ENDED_BY_ANY_PLAN = ("not_ours", "missing_jar", "keeper_disabled")
+
 
 class Drift(NamedTuple):
     """``copies``: sentences about JARs that the play copies. ``remaining``: about what it leaves.
@@ -52,7 +54,7 @@ def drift(
     def is_refused(finding: Finding) -> bool:
         if finding.code == "not_ours":
             return want.change != "adopt"
-        if finding.code == "newer_release":  # every change ends with the keepers
+        if finding.code in ("newer_release", "masked"):  # every change ends with the keepers
             return finding.node not in leaving
         if finding.code == "other_secret":
             return bool(starts) and not all_stop and finding.node in look.with_state
@@ -64,7 +66,7 @@ def drift(
         if finding.code == "other_release" and step:
             return step.release == wanted[step.node]
         is_written = step is not None and finding.code in ENDED_BY_A_START
-        return is_written or finding.node in leaving or finding.code in ("not_ours", "missing_jar")
+        return is_written or finding.node in leaving or finding.code in ENDED_BY_ANY_PLAN
 
     refusals = merged(filter(is_refused, found.findings))
     left = [finding for finding in found.findings if not is_ended(finding)]
@@ -79,6 +81,8 @@ def drift(
         notes += [_note(session, finding) for finding in found.lost_jars]
     is_moved = any(finding.code.startswith("former_address") for finding in left)
     applied = _applied(found.findings, [host for host in hosts if host.id in starts])
+    disabled = [f for f in found.findings if f.code == "keeper_disabled" and f.node not in leaving]
+    applied += [f"{finding.sentence} This playbook enables it." for finding in merged(disabled)]
     return Drift(refusals, copies, notes, list(found.moved if is_moved else ()), applied)
 
 

@@ -19,6 +19,7 @@ from ...host.config.description import OF_PROCESS, option_name
 from ...host.config.node import EXIT_WHEN_OUT_OF_HEAP
 from ...host.installed.belonging import peers_of
 from ...host.installed.running import NOT_OURS
+from ...host.system.unit import UNMASK
 from ...saving.saved import newer_format
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
@@ -29,6 +30,7 @@ USE_PORT = {
     "aether_app_http_port": "firewalls, load balancers and clients",
     "aether_management_port": "firewalls and scripts, and the exporter (run monitoring)",
     "aether_cluster_port": "firewalls, also for the gossip port that is 100 higher",
+    "aether_keeper_port": "health checks of load balancers, firewalls and the exporter",
 }
 NEEDED_MB = 100  # for a JAR, and for what a step writes
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
@@ -114,6 +116,7 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     state, node = host.state, host.id
     overriding = list(of_drop_ins(host))
     yield from overriding
+    yield from of_services(host)
     yield from (Finding("left_behind", text, node=node) for text in left_behind(host))
     if is_disk_full(host):
         text = "the disk of aether_data_dir has less than %d MB free. Free some space."
@@ -134,6 +137,18 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     # A restart does not help against a drop-in.
     if not any(finding.code == "overridden" for finding in overriding):
         yield from (Finding("not_applied", text, node=node) for text in not_applied(host))
+
+
+def of_services(host: Host) -> Iterator[Finding]:
+    """What an administrator has done with systemctl. A new unit would take the place of a mask."""
+    state = host.state
+    if host.retired:
+        return
+    if state.masked:
+        text = f"a service is masked. {UNMASK % ' '.join(state.masked)}"
+        yield Finding("masked", text, node=host.id)
+    if state.keeper_disabled and state.active and host.wanted.enabled:
+        yield Finding("keeper_disabled", "the keeper does not start at boot.", node=host.id)
 
 
 def needs_restart(host: Host, hosts: Sequence[Host]) -> bool:

@@ -25,6 +25,8 @@ from ...cluster.stale_entries import BLOCKED, Place
 from ...saving.keepers import Report, is_saved
 
 NO_REMEDY = "No playbook fixes this."
+# These pass by themselves, or the playbook of the next finding goes on from there.
+NO_DEAD_END = ("moving", "left_behind", "masked")
 PASSES = "Aether usually corrects this by itself within five minutes. Run status again then."
 NO_KEEPER = (
     "No keeper answers on the host of %s. Install the keepers, and open their port for this"
@@ -119,6 +121,8 @@ def needs_attention(
         for entry in members
     ]
     if not look.holds("majority"):  # until it is back, no member may restart
+        return list(members)
+    if any(entry.code == "outdated_node" for entry in members):  # its keeper has to stop, too
         return list(members)
     of_saving = [] if keepers is None else of_keepers(keepers, look)
     return [*(members or slices), *of_certificates(certificates), *of_saving]
@@ -245,6 +249,6 @@ def attention_lines(
         lines += [line for sentence in sentences for line in _item(sentence)]
         if play:
             lines.append(f"    {command} pragmatica.aether.{play}")
-        elif any(entry.code != "moving" for entry in found if not entry.play):
+        elif any(entry.code not in NO_DEAD_END for entry in found if not entry.play):
             lines.append(f"    {NO_REMEDY}")
     return lines

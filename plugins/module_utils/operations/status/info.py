@@ -59,6 +59,7 @@ from .host_history import of_crashes, of_saved_states, of_strangers, with_identi
 from .lost_members import outdated_line, without_effects
 from .lost_states import with_lost_states
 from .peer_lists import with_peer_lists
+from .tls_change import with_tls_change
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
@@ -266,7 +267,7 @@ def _result(
     to_fix += application.findings()  # last, because each other finding may be its cause
     to_fix = with_peer_lists(with_identities(to_fix, look, hosts), look, hosts)
     to_fix = sorted(without_effects(to_fix), key=lambda entry: entry.code != "not_in_inventory")
-    to_fix = with_lost_states(to_fix, look, hosts)
+    to_fix = with_lost_states(with_tls_change(to_fix, look, hosts), look, hosts)
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
     if standby.is_stopped:  # every play leaves it so

@@ -11,8 +11,15 @@ from collections.abc import Sequence
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...saving.host_states import TO_DISCARD, HostStates
-from ...saving.restart_journal import interrupted_run
+from ...saving.restart_journal import RestartRun, interrupted_run
 from .attention import ToFix
+
+UNREACHED = (
+    "These hosts cannot be reached: {hosts}. The playbook needs them, so start them first. If one"
+    " is gone for good, replace it in the inventory with a new host, and set that host's"
+    " aether_node_id to the id of the lost member."
+)
+OBSTACLES = ("masked", "overridden", "newer_release")  # they refuse that playbook, too
 
 
 def with_lost_states(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
@@ -27,13 +34,12 @@ def with_lost_states(others: Sequence[ToFix], look: Look, hosts: Sequence[Host])
         locks = [entry for entry in others if entry.code == "stale_lock"]
         breaks = [f"-e aether_break_lock={entry.values['run']}" for entry in locks]
         sentences = [*(entry.sentence for entry in locks), sentence]
-        if unreached := [host.host for host in hosts if not (host.is_reached or host.retired)]:
-            sentences.append(
-                f"These hosts cannot be reached: {', '.join(unreached)}. The playbook needs each"
-                " host that its options do not declare dead."
-            )
+        if unreached := _needed_but_unreached(run, hosts):
+            sentences.append(UNREACHED.format(hosts=", ".join(unreached)))
         command = " ".join([run.command, *breaks])
-        return [ToFix("interrupted", each, {"command": command}) for each in sentences]
+        obstacles = [entry for entry in others if entry.code in OBSTACLES]
+        finishing = [ToFix("interrupted", each, {"command": command}) for each in sentences]
+        return [*obstacles, *finishing]
     if not look.holds("majority"):
         return list(others)
     states = HostStates([host for host in hosts if host.keeps_states])
@@ -43,3 +49,10 @@ def with_lost_states(others: Sequence[ToFix], look: Look, hosts: Sequence[Host])
         to_fix.append(ToFix("lost_state", states.loss_of(state), values))
         to_fix.append(ToFix("unwanted_state", TO_DISCARD, values))
     return [*(entry for entry in others if not (to_fix and entry.code == "not_restored")), *to_fix]
+
+
+def _needed_but_unreached(run: RestartRun, hosts: Sequence[Host]) -> list[str]:
+    """The playbook does without the members that its options remove as dead."""
+    removed = run.options.get("aether_remove", "").replace(",", " ").split()
+    dead = removed if "aether_remove_dead" in run.options else []
+    return [host.host for host in hosts if not (host.is_reached or host.retired or host.id in dead)]

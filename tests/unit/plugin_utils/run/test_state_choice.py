@@ -178,6 +178,23 @@ def test_an_interrupted_playbook_does_not_hide_an_unreachable_host():
     down = cluster(*map(gone, THREE), ids=THREE)
     findings = lost_states.with_lost_states([], down, states.hosts)
     assert "cannot be reached: n3." in findings[-1].sentence
+    assert "aether_node_id" in findings[-1].sentence
+
+
+def test_an_interrupted_playbook_needs_no_host_that_it_removes_as_dead():
+    note = {**RECOVERY, "options": {"aether_remove": "n3,n4", "aether_remove_dead": "true"}}
+    states = hosts_with(note=note, **{**ONE_COPY, "n3": SILENT})
+    down = cluster(*map(gone, THREE), ids=THREE)
+    (finding,) = lost_states.with_lost_states([], down, states.hosts)
+    assert "cannot be reached" not in finding.sentence
+
+
+def test_an_interrupted_playbook_does_not_hide_what_refuses_it():
+    states = hosts_with(note=RECOVERY, **ONE_COPY)
+    down = cluster(*map(gone, THREE), ids=THREE)
+    others = [ToFix("overridden", ""), ToFix("masked", ""), ToFix("down", "")]
+    findings = lost_states.with_lost_states(others, down, states.hosts)
+    assert [finding.code for finding in findings] == ["overridden", "masked", "interrupted"]
 
 
 def test_only_a_cluster_that_is_empty_on_purpose_is_backed_up():

@@ -37,6 +37,11 @@ from .leaving import connected_steps, leaving_during
 from .lost_majority import oldest_without_leader, regain_majority, started_together
 from .new_address import before_cut_off
 from .ordering import Change, members_of, short_lists, unsafe
+from .outdated_nodes import outdated_nodes
+
+# Beside an outdated node, these refusals blame healthy members, or advise a needless downtime.
+OF_OUTDATED_NODES = {"grow", "no_order", "no_margin", "no_majority"}
+OF_OUTDATED_NODES |= {"only_copy", "not_in_inventory"}
 
 
 def plan_changes(look: Look, want: Want) -> Plan:
@@ -57,7 +62,7 @@ def plan_changes(look: Look, want: Want) -> Plan:
             steps = start_in_turn(cluster.staying, cluster.peers, (), why)
         refuse(wrong_hosts(cluster, steps))
     except Refused as refused:
-        return Plan(want.change, refusals=refused.args)
+        return Plan(want.change, refusals=_with_cause(cluster, refused.args))
     left, size, notes = len(cluster.staying), len(cluster.peers), []
     if cluster.restarted:
         notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
@@ -70,6 +75,13 @@ def plan_changes(look: Look, want: Want) -> Plan:
     if want.change == "add" and has_majority and lacks_room(cluster, steps):
         return _keeping_capacity(cluster, plan)
     return plan
+
+
+def _with_cause(cluster: Situation, refusals: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Name outdated nodes in the place of the refusals that follow from them."""
+    cause = found(outdated_node=outdated_nodes(cluster.lists))
+    others = [refusal for refusal in refusals if refusal.code not in OF_OUTDATED_NODES]
+    return (*cause, *others) if cause and len(others) < len(refusals) else tuple(refusals)
 
 
 def _keeping_capacity(cluster: Situation, plan: Plan) -> Plan:

@@ -348,6 +348,23 @@ def two_new_hosts(april):
     yield
 
 
+@case("outdated_node")
+def lost_hosts_return_after_a_recovery(april):
+    old, recovered = april.names, ["n3", "n4", "n5"]
+    for name in old:
+        april.cluster.stop(name)
+    for name in ("n4", "n5"):
+        april.cluster.add_member(name)
+    april.cluster.start_all(recovered, recovered)
+    april.peers.update(dict.fromkeys(recovered, recovered))
+    for name in ("n1", "n2"):
+        april.cluster.start(name, old)
+    april.names = april.cluster.ids
+    yield
+    for name in ("n1", "n2"):
+        april.cluster.stop(name)
+
+
 @case("not_added", standby=True)
 def new_hosts_in_standby(april):
     yield from two_new_hosts(april)
@@ -892,6 +909,11 @@ def disabled(april):
     yield
 
 
+@case("masked")
+def masked(april):
+    yield from on_n2(april, masked=["aether-keeper"])
+
+
 @case("other_release")
 def from_a_snapshot(april):
     older = f"/opt/aether/releases/{OLDER}/aether-node.jar"
@@ -1122,7 +1144,7 @@ def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
         play = next(entry.play for entry in found if entry.code == walked.code)
         assert play.split()[:1] == walked.play.split()[:1]
         printed = f"    ansible-playbook pragmatica.aether.{play}" if play else f"    {NO_REMEDY}"
-        assert (printed in table) == (walked.code != "moving")  # that passes by itself
+        assert (printed in table) == (walked.code not in ("moving", "left_behind", "masked"))
         next(steps, None)
         if play:
             plays.run(printed)
