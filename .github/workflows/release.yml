@@ -37,6 +37,7 @@ jobs:
       - name: Build the collection
         run: |
           python -m pip install ansible-core
+          python tests/tools/galaxy_links.py .
           ansible-galaxy collection build --output-path "$RUNNER_TEMP/dist"
       - name: Publish it on Galaxy
         env:
