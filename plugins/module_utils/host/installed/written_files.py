@@ -86,10 +86,22 @@ def _archive_diffs(files: Iterable[File], written: Container[str]) -> list[dict[
     """Return one line for each folder of archives: a program has hundreds of files."""
     counts = Counter(file.get("unpacked_in") for file in files if file["path"] in written)
     return [
-        {"before": "", "after": "", "prepared": f"New or changed files in {folder}: {count}\n"}
+        _one_line(f"New or changed files in {folder}: {count}")
         for folder, count in counts.items()
         if folder
     ]
+
+
+def _diff(path: str, old: str, new: str) -> dict[str, str]:
+    """Show a file in full, but only name a program: no setting changes its text."""
+    if path.endswith(".py"):
+        return _one_line(f"New or changed program: {path}")
+    header = {"before_header": path, "after_header": path}
+    return {**header, "before": without_credentials(old), "after": without_credentials(new)}
+
+
+def _one_line(text: str) -> dict[str, str]:
+    return {"before": "", "after": "", "prepared": f"{text}\n"}
 
 
 def _former(path: str) -> File | None:
@@ -300,9 +312,7 @@ class WrittenFiles:
         may_replace = file.get("force", True)
         if (differs and may_replace) or not os.path.exists(path):
             if self.module._diff and secret is None and "unpacked_in" not in file:
-                before, after = without_credentials(old), without_credentials(content)
-                header = {"before_header": path, "after_header": path}
-                self.diffs.append({**header, "before": before, "after": after})
+                self.diffs.append(_diff(path, old, content))
             self.replace(path, {"content": content})
         self.set_attributes(file)
 
