@@ -26,7 +26,7 @@ class ActionModule(ActionBase):
         peers = self._task.args.get("peers", ())
         options = refusing(keeper_service)(inventory, before_change, peers)
         if options is None:
-            return {"changed": False, "skipped": True, "msg": "The keeper needs no change."}
+            return {"changed": False}
         use_pipelining(self)
         module = "pragmatica.aether.aether_service"
         return dict(self._execute_module(module, options, task_vars=task_vars))

@@ -352,8 +352,10 @@ class HostResults:
 
     @property
     def has_keeper_role_run(self) -> bool:
-        result = self._variables.get("aether__kept")
-        return result is not None and not result.get("skipped")
+        """Whether it has visited the host, or has tried to."""
+        result = self._result("aether__kept")
+        has_outcome = any(map(result.get, ("changed", "failed", "unreachable")))
+        return has_outcome or "changed_files" in result
 
     @property
     def is_keeper_updated(self) -> bool:

@@ -45,6 +45,9 @@ def test_a_folder_that_differs_is_worth_a_visit(seen, lacks):
     [
         ({"aether__host": {"paths": {}}}, False),
         ({"aether__host": {"paths": {}}, "aether__kept": {"skipped": True}}, False),
+        ({"aether__host": {"paths": {}}, "aether__kept": {"changed": False}}, False),
+        ({"aether__host": {"paths": {}}, "aether__kept": {"changed_files": []}}, True),
+        ({"aether__host": {"paths": {}}, "aether__kept": {"unreachable": True}}, True),
         ({"aether__host": {"paths": KEEPER}}, True),
         ({"aether__host": {"unreachable": True}}, True),
         ({"aether__host": {"paths": {}}, "aether__kept": {"changed": True}}, True),
