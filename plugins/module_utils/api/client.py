@@ -72,6 +72,8 @@ MAX_ANSWER = 2 * 2**20  # bytes; the largest measured answer has 40 KB
 MAX_REFUSAL = 64 * 2**10  # bytes that are read of an error
 LONGEST_SENTENCE = 500  # characters of a member's message
 SLOWEST = 2**20  # bytes per second; a slower transfer of an artifact times out
+# It names the variable, because progress lines and keepers repeat it as it is.
+SET_KEY = "Set aether_api_key or AETHER_API_KEY."
 RETRY_STATUS = (429, 502, 503, 504)  # of an overloaded node
 READ_RETRIES = 2
 FIRST_BACK_OFF = 0.15
@@ -516,8 +518,7 @@ def refusal(endpoint: Endpoint, path: str, answer: Answer) -> EndpointTrouble:
     url, status, error = endpoint.url, answer.status, answer.error or "no reason given"
     if status in (401, 403):
         what = "needs an API key" if status == 401 else "refuses the API key"
-        text = "%s %s (%d: %s). Set 'api_key' or AETHER_API_KEY."
-        return EndpointTrouble("unauthorized", text % (url, what, status, error))
+        return EndpointTrouble("unauthorized", f"{url} {what} ({status}: {error}). {SET_KEY}")
     if 300 <= status < 400 or status == 404:
         text = "%s answers %s with %d: it is not an Aether management port, or has another version."
         return EndpointTrouble("not_aether", text % (url, path, status))

@@ -29,8 +29,7 @@ def why_no_member(
         found.append("%s is not on duty in the views of %s." % (node, ", ".join(missing)))
     unseen = unseen_by(look, node, among)
     if unseen:
-        text = "%s does not see %s. Is the network between them blocked?"
-        found.append(text % (node, ", ".join(unseen)))
+        found.append(f"{node} does not see {', '.join(unseen)}.")
     return found
 
 

@@ -17,7 +17,8 @@ DAY = 86400  # seconds
 WIDTH = 78  # characters of a line, which is indented in a terminal of 80
 NARROWEST_NAMES = 16  # characters of the column of slices, beside long ids of members
 NAMES_WIDTH = 32  # characters for names of slices within a line
-LINES_OF_NAMES = 3  # of one member in the table
+LINES_OF_ALL_NAMES = 6  # of one member in the table, if they name every slice
+LINES_OF_NAMES = 3  # if they cannot
 VERSION_LINE = "Aether version: %s."
 
 
@@ -90,12 +91,13 @@ def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) 
 
 
 def _wrapped(names: Sequence[str], width: int) -> list[str]:
-    """Return at most LINES_OF_NAMES lines, which count the names that they leave out."""
+    """Return lines with all names, or fewer lines that count the names which they leave out."""
     for shown in range(len(names), 0, -1):
         more = f" and {len(names) - shown} more" if names[shown:] else ""
         text = ", ".join(names[:shown]) + more
         lines = wrap(text, width, break_long_words=False, break_on_hyphens=False)
-        if len(lines) <= LINES_OF_NAMES and max(map(len, lines)) <= width:
+        most_lines = LINES_OF_NAMES if more else LINES_OF_ALL_NAMES
+        if len(lines) <= most_lines and max(map(len, lines)) <= width:
             return lines
     return [some(names) or "-"]
 

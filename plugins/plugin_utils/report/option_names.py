@@ -18,6 +18,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.common.yaml import yaml_load
 
+from ...module_utils.api.client import SET_KEY
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data
 from ..inventory.paths import ROOT
@@ -35,6 +36,7 @@ COMMAND = r"\b(%s)(\.yml)?( with)?( -e \S+)* $"
 # Keys of results, at any depth, that the plays show beside the message.
 SHOWN = ("table", "summary", "notes", "sentence", "findings")
 PASSED = re.compile(r"lookup\('pragmatica.aether._variable', '(\w+)'[,)]")
+SET_KEY_OPTION = "Set 'api_key' or AETHER_API_KEY."
 # Options that the plays compute from a variable.
 MADE_OF = {
     "aether_blueprint": {"src": "aether_blueprint"},
@@ -99,7 +101,7 @@ def with_options(text: str, module: str) -> str:
             return found[0]
         return "%s: %s" % (name, found["value"]) if found["value"] else "'%s'" % name
 
-    return VARIABLE.sub(option, text)
+    return VARIABLE.sub(option, text).replace(SET_KEY, SET_KEY_OPTION)
 
 
 @cache

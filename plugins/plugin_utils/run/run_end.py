@@ -17,6 +17,7 @@ from ...module_utils.basics.errors import with_code
 from ...module_utils.cluster.placement import vanished
 from ...module_utils.cluster.refusals import found
 from ...module_utils.cluster.report import short
+from ...module_utils.operations.applications.counts import NO_CHANGE
 from ...module_utils.operations.repair_log import RepairLog
 from ...module_utils.operations.step_log import StepLog
 from ..inventory.variables import Variables, value_of
@@ -147,7 +148,11 @@ def counts_to_set(run: RunState, is_dry_run: bool) -> object:
 
 def scaled_slices(run: RunState) -> list[str]:
     scaling = run.own.scaling
-    return scaling["msg"].splitlines() if scaling.get("changed") else []
+    if not scaling.get("changed"):
+        return []
+    verdict, *remarks = scaling["msg"].splitlines()
+    # After a removal the counts have fallen earlier, and only minimums change here.
+    return remarks if verdict == NO_CHANGE else [verdict, *remarks]
 
 
 def requirement(run: RunState) -> str:

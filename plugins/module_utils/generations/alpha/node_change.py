@@ -21,7 +21,7 @@ from ...basics.findings import Finding
 from ...basics.waiting import FIRST_PAUSE, Lasting, Polled
 from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
-from ...cluster.membership import is_silent_but_connected
+from ...cluster.membership import is_silent_but_connected, unseen_by
 from ...cluster.placement import (
     GIVEN_UP_AFTER,
     Numbers,
@@ -533,6 +533,8 @@ class NodeChange:
             is_blocked |= self.step.all_stopped and before == cause != "out_of_sync"
             if self.starts > self.params["attempts"] or not arrival.restart or is_blocked:
                 text = "After %d starts: %s" % (self.starts, reason)
+                if arrival.look and unseen_by(arrival.look, node):
+                    text += " Is the network between them blocked?"
                 raise AetherError("out_of_sync", text, node=node, reason=arrival.restart)
             self.session.say("%s Restarting %s (start %d)" % (reason, node, self.starts + 1))
             with finished_first():

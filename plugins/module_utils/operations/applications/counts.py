@@ -14,7 +14,7 @@ from dataclasses import replace
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
-from ...cluster.count_rule import VARIABLE, CountRule, describe_changes
+from ...cluster.count_rule import CountRule, describe_changes
 from ...cluster.placement import NEXT_SLICE_AFTER
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short
@@ -37,6 +37,7 @@ ARGUMENT_SPEC = {
 AFTER_CHANGE = Policy(allowed=frozenset(), accepts_minimum=True)
 WAIT = "Aether usually replaces a stuck instance by itself within six minutes. Wait for that."
 RUN_SITE = "Then run the playbook site, which starts what is still missing:"
+NO_CHANGE = "No instance count has to change."
 
 
 def run(params: Options, session: Session) -> Data:
@@ -229,9 +230,7 @@ class _Scaling:
         changed = {a: count for a, count in after.items() if count != self._before[a]}
         shortfalls = self._shortfalls()
         reached = {a: count for a, count in changed.items() if a not in shortfalls}
-        verdict = (
-            "No slice has reached its count." if shortfalls else f"{VARIABLE} changes no count."
-        )
+        verdict = "No slice has reached its count." if shortfalls else NO_CHANGE
         if reached:
             verb = "Would scale" if session.check_mode else "Scaled"
             verdict = f"{verb}: {describe_changes(self._before, reached)}."

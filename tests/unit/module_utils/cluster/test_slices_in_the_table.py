@@ -26,3 +26,9 @@ def test_the_indented_table_fits_into_80_columns():
     lines = _with_slices(ROWS, [["shop-billing", "shop-mail", "shop-orders", "shop-work"], []])
     assert lines[2].endswith("shop-orders, shop-work")
     assert max(len(f"  {line}") for line in lines) <= 80
+
+
+def test_a_few_slices_are_all_named_in_a_narrow_column():
+    names = ["shop-billing", "shop-mailing", "shop-orders", "shop-work", "shop-zones"]
+    lines = _with_slices([["MEMBER", "X" * 60], ["n1", "yes"]], [names])
+    assert [line.split()[-1].rstrip(",") for line in lines[1:]] == names

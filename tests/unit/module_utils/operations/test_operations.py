@@ -112,7 +112,7 @@ def test_a_key_missing_or_wrong_at_one_endpoint(three, check_mode):
         error = refused(quorum_check, three, require="complete", api_key=key, check_mode=check_mode)
         (reason,) = error.data["reasons"]
         assert (reason["code"], reason["node"]) == ("unauthorized", "n2")
-        assert reason["sentence"] == "n2: %s %s. Set 'api_key' or AETHER_API_KEY." % (three.endpoints["n2"], sentence)
+        assert reason["sentence"] == "n2: %s %s. Set aether_api_key or AETHER_API_KEY." % (three.endpoints["n2"], sentence)
     assert "complete" in run(quorum_check, three, require="complete", api_key="sesame", timeout=10, check_mode=check_mode)["msg"]
 
 

@@ -162,3 +162,9 @@ def test_tables_and_plans_of_a_play_name_variables_too():
     spec, place = spec_of("aether_info"), str(ROOT / "playbooks")
     shown = names.for_reader(result("'ca_path'"), "aether_info", spec, place)
     assert shown == result("aether_ca_path")
+
+
+def test_a_refused_key_names_the_variable_except_in_a_task_of_the_user(tmp_path):
+    advice = "Set aether_api_key or AETHER_API_KEY."
+    assert read_in(ROOT / "playbooks", "aether_info", advice) == advice
+    assert read_in(tmp_path, "aether_info", advice) == "Set 'api_key' or AETHER_API_KEY."

@@ -5,7 +5,13 @@
 """A run succeeds only if what ran before it still runs."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    counts,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import (
+    build_run_end,
+    scaled_slices,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 
 CART, TAX = "org.example:cart:1.0.0", "org.example:tax:1.0.0"
@@ -67,3 +73,12 @@ def test_a_removal_ends_with_the_inventory_and_then_with_monitoring():
     end = build_run_end(RunState(hostvars, "n1"), {"aether_remove": "n2", "groups": groups})
     assert end.closing_lines[-2].startswith("Now take n2 out of aether_nodes")
     assert "pragmatica.aether.monitoring" in end.closing_lines[-1]
+
+
+@pytest.mark.parametrize(
+    ("verdict", "shown"), [(counts.NO_CHANGE, []), ("Scaled: cart.", ["Scaled: cart."])]
+)
+def test_the_last_lines_name_counts_only_if_they_have_changed(verdict, shown):
+    scaling = {"changed": True, "msg": f"{verdict}\nA remark."}
+    run = RunState({"n1": {"aether__counts": scaling}}, "n1")
+    assert scaled_slices(run) == [*shown, "A remark."]

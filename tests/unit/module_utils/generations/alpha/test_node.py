@@ -103,7 +103,7 @@ def test_a_node_must_see_the_members_that_see_it():
         return why_no_member(cluster(*seen), "n3", among)
 
     (lacks,) = lacking(*views)
-    assert lacks == "n3 does not see n2. Is the network between them blocked?"
+    assert lacks == "n3 does not see n2."
     assert lacking(*views, among=["n1", "n3"]) == []
     assert lacking(views[0], gone("n2"), views[2]) == []
 

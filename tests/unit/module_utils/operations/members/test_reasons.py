@@ -66,9 +66,9 @@ FAILING = [
     ("a majority of another number", {"require": "complete"}, of(THREE, n3={"cluster_size": 5}), [
         ("lists_differ", "n3", "The peer list of n3 differs from the inventory: n1, n2, n3. Its majority is of 5.")]),
     ("no key, which one endpoint wants", {"require": "complete"}, of(THREE, n3=httpx.Response(401, json={"error": "X-API-Key header required"})), [
-        ("unauthorized", "n3", "n3: http://n3:8080 needs an API key (401: X-API-Key header required). Set 'api_key' or AETHER_API_KEY.")]),
+        ("unauthorized", "n3", "n3: http://n3:8080 needs an API key (401: X-API-Key header required). Set aether_api_key or AETHER_API_KEY.")]),
     ("a key that one endpoint refuses", {"require": "complete", "api_key": "sesame"}, of(THREE, n3=httpx.Response(403, json={"error": "Invalid API key"})), [
-        ("unauthorized", "n3", "n3: http://n3:8080 refuses the API key (403: Invalid API key). Set 'api_key' or AETHER_API_KEY.")]),
+        ("unauthorized", "n3", "n3: http://n3:8080 refuses the API key (403: Invalid API key). Set aether_api_key or AETHER_API_KEY.")]),
     ("an endpoint that is no Aether", {"require": "complete"}, of(THREE, n3=httpx.Response(404)), [
         ("not_aether", "n3", "n3: http://n3:8080 answers /health/ready with 404: it is not an Aether management port, or has another version.")]),
     ("a member that is not ready", {"require": "complete"}, of(THREE, n3={"ready": False}), [
