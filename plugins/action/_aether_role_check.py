@@ -21,6 +21,7 @@ from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import raw_variables
 from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.core_version import too_old
+from ..plugin_utils.hosts.inventory_jar import jar_of
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
 from ..plugin_utils.inventory.role_scope import CLUSTER_ROLES, RoleScope, read_by
@@ -149,6 +150,9 @@ class ActionModule(ActionBase):
             yield _no_hosts(self._inventory.group)
         if role == "aether_install" and not any(map(variables.get, JAR)):
             yield _refusal("Set aether_jar, or aether_jar_url with aether_jar_sha256.", "jar")
+        installs = role == "aether_install" and not variables.get("aether_release")
+        if installs and (problem := jar_of(variables)["problem"]):
+            yield _refusal(problem, "jar")
         if role == "aether_reboot":
             yield from missing_files([variables], ["aether_maintenance_tasks"])
         yield from missing_files([variables], [name for name in HOOKS if name in read_by(role)])

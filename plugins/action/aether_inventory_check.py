@@ -18,9 +18,11 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.cluster.count_rule import VARIABLE as COUNTS
+from ..module_utils.operations.members.steps import UPGRADES
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
 from ..plugin_utils.core_version import too_old
+from ..plugin_utils.hosts.inventory_jar import refusal_of_change
 from ..plugin_utils.inventory import ignored_input as check
 from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
 from ..plugin_utils.inventory.cluster_group import GROUP, given_by_command
@@ -166,6 +168,8 @@ class ActionModule(ActionBase):
             translation.translate_values(host, names)
         for host in inventory.hosts:
             translation.translate_instance(host)
+        if self._change in UPGRADES and (refusal := refusal_of_change(self._change, hosts)):
+            yield refusal
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]

@@ -6,18 +6,29 @@
 
 from __future__ import annotations
 
+from ansible.errors import AnsibleActionFail
+
 from ..module_utils.basics.errors import Data
 from ..module_utils.cluster.host import read_hosts
 from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
 from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.facts import for_plan
+from ..plugin_utils.hosts.inventory_jar import is_needed, jar_problem, refusal_of_change
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.run_state import HostResults
+
+WITHOUT_JAR = (
+    "This run continues without the inventory's JAR, because the members keep their build."
+)
 
 
 class ActionModule(HostsAction):
+    _jar_warning = ""
+
     def hosts(self, arguments: Data, inventory: Inventory) -> list[Data]:
+        self._check_jar(inventory)
         hosts = for_plan(inventory, check=True, change=arguments.get("change", ""))
         problems = certificate_problems(self, inventory, arguments, hosts)
         return [{**host, "certificate_problem": problems.get(host["host"], "")} for host in hosts]
@@ -30,6 +41,22 @@ class ActionModule(HostsAction):
         if arguments.get("change") != "full_restart" and interrupted(read_hosts(prepared["hosts"])):
             prepared["phase"] = UNFINISHED[0]
         return prepared
+
+    def finished(self, outcome: Data, arguments: Data, inventory: Inventory) -> Data:
+        if not self._jar_warning:
+            return outcome
+        return {**outcome, "warnings": [*outcome.get("warnings", ()), self._jar_warning]}
+
+    def _check_jar(self, inventory: Inventory) -> None:
+        """Refuse a JAR that cannot be used if the change needs it, or else warn."""
+        change = inventory.variable("aether_change")
+        inspections = [HostResults(node).inspection for node in inventory.nodes]
+        if not (change and any(inspections)):  # a task of the user, which only asks
+            return
+        problem = next(filter(None, map(jar_problem, inventory.nodes)), "")
+        if problem and is_needed(change, inspections):
+            raise AnsibleActionFail(refusal_of_change(change, inventory.nodes))
+        self._jar_warning = f"{WITHOUT_JAR} {problem}" if problem else ""
 
     def disks_with_endpoints(self, arguments: Data, inventory: Inventory) -> HostDisks | None:
         """Use the inventory's hosts, also with the endpoints of a previous TLS setting."""

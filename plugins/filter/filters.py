@@ -13,7 +13,7 @@ from typing import Any
 from ..module_utils.api import redaction
 from ..module_utils.host.system.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.ansible_compat.workers import load_for_workers
-from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
+from ..plugin_utils.hosts.inventory_jar import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed

@@ -8,6 +8,7 @@ DOCUMENTATION:
   short_description: Part of role aether_install - why the collection cannot operate the Aether version of a JAR
   description:
     - Reads which Aether version a JAR on the controller is. A file that is missing, or shows no version, is not refused.
+    - A JAR of the node without C(Main-Class) is refused, because it cannot start.
   options:
     _input:
       description: Path of the JAR on the controller.

@@ -6,23 +6,17 @@
 
 from __future__ import annotations
 
-import hashlib
-import os
-import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from functools import cache
-from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError
 
 from ...module_utils.api.application import checked_headers
-from ...module_utils.basics.errors import AetherError, Data, with_code
-from ...module_utils.basics.release import refusal
+from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.config.node import Membership
-from ...module_utils.host.jars.node_jar import generation_on, of_jar
+from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.operations.members.steps import UPGRADES
 from ..inventory.cluster import Inventory, cluster_name, member_of, members_of, wrong_members
 from ..inventory.download_url import shown
@@ -38,6 +32,7 @@ from ..render import generations
 from ..render.node_files import node_findings
 from ..render.wanted_node import wanted_node
 from ..run_state import HostResults
+from .inventory_jar import is_needed, jar_of, jar_problem, jar_to_check
 
 # What the preflight compares with the hosts, without the beginning "aether_".
 WANTED = (
@@ -58,9 +53,6 @@ WANTED = (
 )
 
 
-JAR = ("jar", "jar_url", "jar_sha256")
-
-
 def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Data]:
     """The option ``hosts``, which cluster/host.py reads. ``seen`` is the result of the visit.
 
@@ -73,22 +65,25 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
     to_be = Membership(names, former_size(looks), leaving)
     of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
     chosen = HostResults(inventory.here).hosts_to_plan
+    needs_jar = is_needed(inventory.variable("aether_change"), looks)
     for member in found:
         variables = inventory.variables_of(member["host"])
         results = HostResults(variables)
         seen = {} if chosen and variables.host not in chosen else results.inspection
         installed = value_of("aether_release", variables)
-        jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
-        named = generations.of_inventory(variables, looks)
+        problem = jar_problem(variables)
+        goes_without = bool(problem) and not needs_jar
+        checksum = "" if goes_without else jar_of(variables)["sha256"]
+        named = {} if goes_without else generations.of_inventory(variables, looks)
         starts = of_hosts or named.get("generation") or generation_on(seen)
         errors = wrong_settings(variables, starts, to_be) if check else []
-        if jar["problem"] and not installed:
-            errors.append(jar["problem"])
+        if problem and needs_jar:
+            errors.append(problem)
         drain = None if variables.wrong("aether_drain") else variables.get("aether_drain")
         member.update(
             in_play=variables.host in (chosen or inventory.play_hosts()),
             seen=seen if "active" in seen else {},
-            wanted_release=(installed or jar["sha256"])[:12].lower(),
+            wanted_release=(installed or checksum)[:12].lower(),
             installed_id=generations.installed_id(seen),
             wanted_jar=named,
             wanted_generation=named.get("generation", ""),
@@ -176,7 +171,7 @@ def for_status(inventory: Inventory) -> list[Data]:
             continue
         member["installed_id"] = generations.installed_id(seen)
         try:
-            jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
+            jar = jar_of(variables)
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
             node = wanted_node(variables, member["id"], seen, found)
             member.update(seen=seen, wanted=node, wanted_release=release)
@@ -194,62 +189,6 @@ def wrong_settings(variables: HostVariables, generation: str, members: Membershi
         if wrong:
             return [sentence + "." for sentence in wrong]
     return node_findings(variables, api_of(generation, value_of("aether_api", variables)), members)
-
-
-@cache
-def _jar(path: str, url: str, sha256: str) -> Data:
-    """``sha256`` of the JAR that the inventory names, and its ``size``, 0 for a download.
-
-    ``problem``: why it cannot be used.
-    """
-    wanted = found = sha256.lower()
-    size, problem = 0, ""
-    if path:
-        try:
-            content = Path(path).expanduser().read_bytes()
-            found, size = hashlib.sha256(content).hexdigest(), len(content)
-        except OSError as error:
-            problem = (
-                "The JAR '%s' cannot be read on the controller (%s). Set aether_jar to the path of"
-                " aether-node.jar there, or aether_jar_url and aether_jar_sha256."
-                % (path, error.strerror)
-            )
-    if url and (path or not re.fullmatch(r"[0-9a-f]{64}", wanted)):
-        problem = (
-            "Set either aether_jar (a path on the controller), or aether_jar_url with"
-            " aether_jar_sha256 (64 hexadecimal digits)."
-        )
-    elif wanted and wanted != found:
-        problem = (
-            "The sha256 of %s is %s, but aether_jar_sha256 is %s. Use the right file, or correct"
-            " the checksum." % (path, found, sha256)
-        )
-    return {"sha256": found, "size": size, "problem": problem}
-
-
-def jar_checksum(jar: str, url: str = "", sha256: str = "") -> str:
-    """The sha256 of the JAR that the inventory names. Raises AnsibleError if it cannot be used."""
-    found = _jar(jar, url, sha256)
-    problem = found["problem"] or ("" if jar or url else "Set aether_jar or aether_jar_url.")
-    if problem:
-        raise AnsibleError(with_code("%s No changes were made." % problem, "jar"))
-    return str(found["sha256"])
-
-
-def jar_refusal(jar: str) -> str:
-    """Why the collection cannot operate the release of a JAR on the controller. Else empty."""
-    return refusal("The JAR of the inventory is", of_jar(os.path.expanduser(jar)))
-
-
-def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
-    """The JAR with its ``release``. ``download``: as role aether_install has noted it."""
-    jar = _jar(*(wants[name] for name in JAR))
-    if wants["jar_url"] and download.get("problem"):
-        return {**jar, "problem": jar["problem"] or download["problem"]}
-    release = of_jar(
-        os.path.expanduser(download.get("dest", "") if wants["jar_url"] else wants["jar"])
-    )
-    return {**jar, "release": release._asdict()} if release else jar
 
 
 def for_preflight(inventory: Inventory) -> list[Data]:
@@ -274,13 +213,17 @@ def preflight_entry(
     results = HostResults(variables)
     look = results.preflight_facts
     wants = look.get("wants") or wanted(variables)
-    jar = _jar_to_check(wants, results.jar_download)
+    jar = jar_to_check(wants, results.jar_download)
     named = jar["release"]["generation"] if "release" in jar else generation_on(look)
     # Most changes start a new node with the release of the members.
     plan = results.plan()
     starts = named
     if plan and plan.change not in UPGRADES:
         starts = generations.of_hosts(looks) or named
+    change = variables.get("aether_change") if plan else "add"
+    if jar["problem"] and not is_needed(change or "", looks):
+        # A plan has warned already.
+        jar = {**jar, "problem": "", "remark": "" if plan else jar["problem"]}
     return {
         "host": variables.host,
         "in_play": in_play,

@@ -14,6 +14,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from ...module_utils.cluster.member_step import MemberStep
+from ..hosts.inventory_jar import KEEPING_BUILD, jar_problem
 from ..inventory.variables import HostVariables, value_of
 from ..plain import plain
 from ..run_state import PLAN, Result
@@ -26,6 +27,15 @@ class Gates:
     variables: HostVariables
 
     # --- before the first step
+
+    @property
+    def may_keep_build(self) -> bool:
+        """Whether the change may do without the JAR. The plan decides that."""
+        return self.variables["aether_change"] in KEEPING_BUILD
+
+    @property
+    def has_usable_jar(self) -> bool:
+        return not jar_problem(self.variables)
 
     @property
     def accepts_plan(self) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from ..hosts.former_ports import former_ports
+from ..hosts.inventory_jar import jar_problem
 from ..inventory.cluster import Inventory, cluster_name, members_of
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
@@ -48,6 +49,7 @@ class HostPlan:
     release: str
     takes_over: bool  # a node that was installed by hand
     installs: bool  # the JAR that the variables name
+    prepares_for_build: str  # the members' build, which starts here although that JAR is unusable
     needs_certificates: bool
     has_node: bool  # one runs or starts here
     has_further_preparation: bool  # more than the installation
@@ -76,7 +78,11 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     own_steps = [step for step in plan.steps if step.host == variables.host]
     starts_node = any(step.action != "stop" for step in own_steps)
     copying = next((step for step in own_steps if step.release_from), None)
+    installs = starts_node and change != "adopt"
+    lacks_jar = installs and bool(jar_problem(variables))
     brings_jar = bool(results.verified_release) and not variables.get("aether_release")
+    starting_builds = (step.release for step in own_steps if step.release)
+    members_build = next(starting_builds, "") if lacks_jar else ""
     # In check mode a new host gets neither the folder nor the library for its key.
     stays_bare = variables.get("ansible_check_mode") and not state.peers
     is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
@@ -109,10 +115,11 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         release_from=copying.release_from if copying else "",
         release=copying.release if copying else "",
         takes_over=takes_over,
-        installs=starts_node and change != "adopt" and brings_jar,
+        installs=installs and brings_jar and not lacks_jar,
+        prepares_for_build=members_build,
         needs_certificates=needs_certificates,
         has_node=state.active or starts_node,
-        has_further_preparation=any(further_work),
+        has_further_preparation=any(further_work) or bool(members_build),
         new_hosts=_hosts_of(inventory, [*plan.new, replaced]) if fences else [],
     )
 

@@ -35,7 +35,8 @@ from ...module_utils.operations.applications.predictions import refusals_and_war
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
 from ...module_utils.saving.agreement import node_of
-from ..hosts.facts import jar_checksum, wrong_settings
+from ..hosts.facts import wrong_settings
+from ..hosts.inventory_jar import jar_checksum
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
 from ..inventory.window import window

@@ -44,4 +44,7 @@
 - name: Fail if the JAR cannot be downloaded
   ansible.builtin.fail:
     msg: "{{ aether__download.problem }} No changes were made on {{ inventory_hostname }}. [jar]"
-  when: aether__download.problem is truthy and not aether__lists_findings | default(false)
+  when:
+    - aether__download.problem is truthy
+    - not aether__lists_findings | default(false)
+    - not aether__may_lack_jar | default(false)

@@ -17,3 +17,4 @@
   when:
     - not aether__lists_findings | default(false)
     - aether__local_jar | pragmatica.aether.jar_refusal | length > 0
+    - not aether__may_lack_jar | default(false) or lookup('pragmatica.aether._gate', 'has_usable_jar')

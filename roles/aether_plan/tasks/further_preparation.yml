@@ -6,6 +6,15 @@
   ansible.builtin.include_tasks: take_over.yml
   when: aether__host_plan.takes_over
 
+- name: Install Java, the user and the folders without the inventory's JAR
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: install.yml
+  vars:
+    aether__wanted_release: "{{ aether__host_plan.prepares_for_build }}"
+    aether__sha256: ""  # the build comes from a member
+  when: aether__host_plan.prepares_for_build is truthy
+
 - name: Prepare the certificates where a node starts
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_tls

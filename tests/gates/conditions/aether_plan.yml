@@ -107,6 +107,9 @@ roles/aether_plan/tasks/further_preparation.yml:
   Prepare a node that was installed by hand:
     runs: {aether__host_plan.takes_over: true}
     skips: {aether__host_plan.takes_over: false}
+  Install Java, the user and the folders without the inventory's JAR:
+    runs: {aether__host_plan.prepares_for_build: 0123456789ab}
+    skips: {aether__host_plan.prepares_for_build: ""}
   Prepare the certificates where a node starts:
     runs: {aether__host_plan.needs_certificates: true}
     skips: {aether__host_plan.needs_certificates: false}
@@ -302,5 +305,7 @@ roles/aether_plan/tasks/stop_old_member.yml:
 
 roles/aether_plan/tasks/verify_jar.yml:
   Verify the JAR before a host is touched:
-    runs: {aether__brings_jar: true}
-    skips: {aether__brings_jar: false}
+    runs: {aether__brings_jar: true, aether_jar: ""}
+    skips:
+      - aether__brings_jar: false
+      - aether_jar: missing.jar

@@ -15,7 +15,8 @@ def node_jar(
     path, pom="", manifest="", main="org.pragmatica.aether.Main", compression=zipfile.ZIP_DEFLATED
 ):
     """``pom``, ``manifest``: the version in each. Returns the path as a text."""
-    lines = ["Manifest-Version: 1.0", "Main-Class: " + main]
+    lines = ["Manifest-Version: 1.0"]
+    lines += ["Main-Class: " + main] if main else []
     lines += ["Implementation-Version: " + manifest] if manifest else []
     path.parent.mkdir(parents=True, exist_ok=True)
     with zipfile.ZipFile(path, "w", compression) as jar:

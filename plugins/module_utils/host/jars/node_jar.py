@@ -30,11 +30,7 @@ HEADER, MARK = struct.Struct("<4s4xH8xI4xHH"), b"PK\x03\x04"
 
 def of_jar(path: str) -> Release | None:
     """None if the file is missing, is no node of Aether, or shows no version."""
-    try:
-        with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as jar:
-            manifest, pom = _entries(jar, MANIFEST), _entries(jar, POM)
-    except (OSError, ValueError, zlib.error):
-        return None
+    manifest, pom = _manifest_and_pom(path)
     if not pom and manifest.get("Main-Class") != MAIN_CLASS:
         return None
     published = of_version(manifest.get("Implementation-Version", ""))
@@ -42,6 +38,12 @@ def of_jar(path: str) -> Release | None:
     if not published and pom.get("version") == "1.0.0-rc1":
         return APRIL_CANDIDATE
     return published or of_version(pom.get("version", ""))
+
+
+def lacks_main_class(path: str) -> bool:
+    """Whether it is the node's library for Maven, which ``java -jar`` cannot start."""
+    manifest, pom = _manifest_and_pom(path)
+    return bool(pom) and "main-class" not in map(str.lower, manifest)
 
 
 def installed(install_dir: str) -> dict[str, Data]:
@@ -54,6 +56,15 @@ def installed(install_dir: str) -> dict[str, Data]:
 def generation_on(seen: Mapping[str, Any]) -> str:
     """That of the current release, empty if unknown. ``seen``: of aether_host_info."""
     return str((seen.get("jar_releases") or {}).get("current", {}).get("generation", ""))
+
+
+def _manifest_and_pom(path: str) -> tuple[dict[str, str], dict[str, str]]:
+    """Both are empty if the file is missing or damaged."""
+    try:
+        with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as jar:
+            return _entries(jar, MANIFEST), _entries(jar, POM)
+    except (OSError, ValueError, zlib.error):
+        return {}, {}
 
 
 def _entries(jar: mmap.mmap, name: str) -> dict[str, str]:

@@ -13,7 +13,8 @@ Pure functions. They get one dict ("entry") for each host, from plugin_utils/hos
 * ``probes``: the tests from this host, of aether_reach_info.
 * ``databases``: ``refused`` and ``short``, sentences of aether_database_info.
 * ``jar``: ``problem`` (why it cannot be used), ``size`` in bytes, and ``release``: which Aether it
-  is, as plain data, if it shows that.
+  is, as plain data, if it shows that. ``remark``: a problem that stops no growth.
+* ``key_warning``: about the API key of the playbooks. It may be missing.
 """
 
 from __future__ import annotations
@@ -61,6 +62,7 @@ def check_hosts(
     staying = [entry for entry in entries if entry["wants"]["id"] not in leaving]
     found = [
         *access,
+        *_key_warnings(entries),
         *_size(retired + len(staying), allow_even),
         *_other_ids(entries),
         *_lists(entries, leaving),
@@ -104,6 +106,11 @@ def _size(count: int, allow_even: bool) -> Iterator[Finding]:
             % (count, SMALLEST, MOST),
             level=level,
         )
+
+
+def _key_warnings(entries: Sequence[Entry]) -> list[Finding]:
+    sentences = dict.fromkeys(entry.get("key_warning") for entry in entries)
+    return [Finding("key", sentence, level=WARNING) for sentence in sentences if sentence]
 
 
 def _other_ids(entries: Sequence[Entry]) -> Iterator[Finding]:
@@ -168,6 +175,9 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
         yield Finding("configuration", sentence)
     if entry["jar"]["problem"]:
         yield Finding("jar", entry["jar"]["problem"])
+    if entry["jar"].get("remark"):
+        text = " add_node does not need it, because new nodes get the build of the members."
+        yield Finding("jar", entry["jar"]["remark"] + text, level=WARNING)
     yield from _releases(entry)
     if not entry["in_play"]:
         text = "--limit leaves this host out, so it was not checked."

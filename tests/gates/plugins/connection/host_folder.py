@@ -6,9 +6,11 @@
 
 from __future__ import annotations
 
+import os
+
 from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.connection import local
-from host_folder import ask_test
+from host_folder import FOLDER_VARIABLE, ask_test
 
 DOCUMENTATION = local.DOCUMENTATION
 
@@ -25,6 +27,11 @@ class Connection(local.Connection):
 
     def set_become_plugin(self, plugin):
         """Modules take their user for root already."""
+
+    def fetch_file(self, in_path, out_path):
+        if in_path.startswith("/opt/"):  # a release; temporary files are those of this machine
+            in_path = os.path.join(os.environ[FOLDER_VARIABLE], self.reached_host(), in_path[1:])
+        super().fetch_file(in_path, out_path)
 
     def exec_command(self, cmd, in_data=None, sudoable=True):
         self.reached_host()

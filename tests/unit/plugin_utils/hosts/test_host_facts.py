@@ -13,6 +13,8 @@ from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
     for_preflight,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.inventory_jar import (
     jar_checksum,
 )
 from support.hosts.preflight_facts import entry

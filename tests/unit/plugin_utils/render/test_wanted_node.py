@@ -24,7 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     comparison,
     identities,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import facts
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import facts, inventory_jar
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import (
     Inventory,
     members_of,
@@ -189,10 +189,10 @@ def test_each_variable_is_drift_or_an_exception(monkeypatch, api):
 def test_a_new_jar_under_the_same_name_is_drift(member, tmp_path):
     jar = str(tmp_path / "aether-node.jar")
     Path(jar).write_text("first")
-    member.release = facts.jar_checksum(jar)[:12]
+    member.release = inventory_jar.jar_checksum(jar)[:12]
     assert member.drift(aether_jar=jar) == ""
     Path(jar).write_text("second")
-    facts._jar.cache_clear()
+    inventory_jar.read_jar.cache_clear()
     assert "the inventory names" in member.drift(aether_jar=jar)
 
 

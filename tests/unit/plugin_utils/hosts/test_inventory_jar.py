@@ -1,0 +1,94 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which JARs cannot be used, and which changes continue without them."""
+
+from __future__ import annotations
+
+import pytest
+from ansible.errors import AnsibleError
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import of_jar
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
+    check_hosts,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
+    for_plan,
+    for_preflight,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.inventory_jar import (
+    is_needed,
+    jar_checksum,
+    jar_refusal,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from support.files.node_jars import node_jar
+from support.plays.host_variables import inventory, task_vars
+
+RUNNING = {"active": True, "enabled": True, "release": "0123456789ab", "peers": []}
+URL = {"aether_jar_url": "https://example.org/aether-node.jar", "aether_jar_sha256": "a" * 64}
+
+
+@pytest.fixture(params=["missing", "checksum", "library", "download", "downloaded library"])
+def unusable(request, tmp_path):
+    """Variables that name a JAR which cannot be used."""
+    library = node_jar(tmp_path / "node-1.0.0-rc1.jar", pom="1.0.0-rc1", main="")
+    other = node_jar(tmp_path / "other.jar", pom="1.0.0-alpha")
+    return {
+        "missing": {"aether_jar": str(tmp_path / "missing.jar")},
+        "checksum": {"aether_jar": other, "aether_jar_sha256": "0" * 64},
+        "library": {"aether_jar": library},
+        "download": {**URL, "aether__download": {"dest": "", "problem": "Not found."}},
+        "downloaded library": {**URL, "aether__download": {"dest": library, "problem": ""}},
+    }[request.param]
+
+
+def planned(variables, change):
+    of_play = {**task_vars({"n1": {**variables, "aether__host": RUNNING}}), "aether_change": change}
+    (host,) = for_plan(Inventory(of_play))
+    return host
+
+
+def test_a_restart_keeps_the_build_of_the_members(unusable):
+    host = planned(unusable, "restart")
+    assert (host["errors"], host["wanted_release"], host["wanted_jar"]) == ([], "", {})
+
+
+def test_an_upgrade_needs_the_jar(unusable):
+    assert len(planned(unusable, "upgrade")["errors"]) == 1
+
+
+@pytest.mark.parametrize(("seen", "level"), [(RUNNING, "warning"), ({}, "error")])
+def test_the_preflight_only_warns_where_members_run(unusable, seen, level):
+    entries = for_preflight(inventory({"n1": {**unusable, "aether__host": seen}}))
+    assert [finding.level for finding in check_hosts(entries) if finding.code == "jar"] == [level]
+
+
+@pytest.mark.parametrize(
+    ("change", "seen", "needs"),
+    [
+        ("start", RUNNING, False),
+        ("start", {"has_states": True, "release": "0123456789ab"}, False),
+        ("start", {"has_states": True, "release": ""}, True),
+        ("start", {"release": "0123456789ab"}, True),
+        ("adopt", {}, False),
+        ("apply", RUNNING, True),
+        ("full_restart", RUNNING, True),
+    ],
+)
+def test_only_the_build_of_a_member_replaces_the_jar(change, seen, needs):
+    assert is_needed(change, [{}, seen]) is needs
+
+
+def test_the_library_for_maven_is_refused(tmp_path):
+    library = node_jar(tmp_path / "node-1.0.0-rc1.jar", pom="1.0.0-rc1", main="")
+    with pytest.raises(AnsibleError, match="no Main-Class.*Use aether-node.jar"):
+        jar_checksum(library)
+    assert "Use aether-node.jar" in jar_refusal(library)
+    assert of_jar(library)  # on a host it still shows its version
+
+
+def test_another_main_class_is_accepted(tmp_path):
+    jar = node_jar(tmp_path / "aether-node.jar", pom="1.0.0-rc1", main="Launcher")
+    assert len(jar_checksum(jar)) == 64
+    assert jar_refusal(jar) == ""
