@@ -6,12 +6,15 @@
 
 from __future__ import annotations
 
+import os
+
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.ansible_compat.connections import environment_of
 from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.hosts.facts import for_preflight
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.inventory.key_rotation import lockout
+from ..plugin_utils.inventory.key_rotation import lockout, overridden_key
 from ..plugin_utils.run_state import HostResults
 
 
@@ -22,7 +25,9 @@ class ActionModule(HostsAction):
             return hosts
         problems = certificate_problems(self, inventory, arguments, hosts)
         can_be_asked = any(host["facts"] and host["facts"]["active"] for host in hosts)
+        key_warning = overridden_key(inventory, {**os.environ, **environment_of(self)})
         for host in hosts:
+            host["key_warning"] = key_warning
             problem = problems.get(host["host"])
             if not (problem or host["errors"] or can_be_asked):
                 generation = host["jar"].get("release", {}).get("generation", "")

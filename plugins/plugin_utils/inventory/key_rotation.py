@@ -27,6 +27,11 @@ NO_ACCESS = (
     "aether_api_keys would lock out {}. Use keys of that list: the playbooks need the role OPERATOR"
     " or ADMIN."
 )
+OVERRIDDEN = (
+    "The environment variable AETHER_API_KEY differs from aether_api_key. The playbooks send the"
+    " key of the environment, but the keepers do not get it. If that is not intended, unset"
+    " AETHER_API_KEY."
+)
 
 
 def changes_keys(seen: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
@@ -39,6 +44,14 @@ def changes_keys(seen: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 
 def key_of_playbooks(inventory: Inventory) -> str:
     return os.environ.get("AETHER_API_KEY") or inventory.access().get("api_key", "")
+
+
+def overridden_key(inventory: Inventory, environment: Mapping[str, str]) -> str:
+    """Warn, without any key, if AETHER_API_KEY takes the place of another aether_api_key."""
+    of_environment = environment.get("AETHER_API_KEY")
+    of_inventory = inventory.options_of(["api_key"], *inventory.nodes).get("api_key")
+    is_overridden = of_environment and of_inventory and of_environment != of_inventory
+    return OVERRIDDEN if is_overridden else ""
 
 
 def lockout(

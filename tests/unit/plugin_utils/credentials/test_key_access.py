@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts impo
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.key_rotation import (
     lockout,
+    overridden_key,
 )
 
 READER = {"key": "key-that-may-read-4711", "name": "reader"}
@@ -45,6 +46,19 @@ def test_the_environment_wins(monkeypatch):
     monkeypatch.setenv("AETHER_API_KEY", "key-of-another-cluster")
     assert "api_key" not in inventory_with().access()
     assert "the playbooks (AETHER_API_KEY)." in refusal_of_a_new_cluster(api_key=ADMIN["key"])
+
+
+@pytest.mark.parametrize(
+    ("variables", "environment", "warns"),
+    [
+        ({"api_key": ADMIN["key"]}, {"AETHER_API_KEY": NEXT["key"]}, True),
+        ({"api_key": ADMIN["key"]}, {"AETHER_API_KEY": ADMIN["key"]}, False),
+        ({"api_key": ADMIN["key"]}, {"AETHER_API_KEY": ""}, False),
+        ({}, {"AETHER_API_KEY": NEXT["key"]}, False),
+    ],
+)
+def test_only_two_different_keys_get_a_warning(variables, environment, warns):
+    assert bool(overridden_key(inventory_with(**variables), environment)) is warns
 
 
 def test_only_rc4_derives_a_key_from_the_secret():
