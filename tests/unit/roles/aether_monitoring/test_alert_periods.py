@@ -331,3 +331,25 @@ def test_site_from_a_timer_does_not_silence_the_latency_alert(check, locked, fre
         polls.add(locked, latency=1, cluster={"aether_cluster_locked": 1})
         polls.add(free, latency=1)
     check(polls, ["AetherLatencyRising"])
+
+
+KEEPER_UP = {node: {"aether_keeper_up": 1} for node in NODES}
+LATE = ["AetherNoMargin", "AetherSlicesMissing"]  # after three and five minutes without a member
+
+
+@pytest.mark.parametrize(("polls_before", "also"), [(6, []), (16, LATE)], ids=["at once", "late"])
+def test_replacement_raises_only_the_alerts_of_the_dead_member(check, polls_before, also):
+    polls = Polls()
+    polls.add(**KEEPER_UP)
+    no_keeper = {'aether_keeper_up node="n3"': 0}
+    polls.add(polls_before, silent=["n3"], cluster=no_keeper)
+    polls.add(12, silent=["n3"], cluster={**no_keeper, "aether_cluster_locked": 1})
+    polls.add(6, cluster={**no_keeper, "aether_cluster_locked": 1})
+    polls.add(2, **KEEPER_UP)
+    check(polls, ["AetherMemberDown", *also], ended=True)
+
+
+def test_silent_keeper_of_a_running_member_is_reported(check):
+    polls = Polls()
+    polls.add(23, n3={"aether_keeper_up": 0})
+    check(polls, ["AetherStateNotSaved"])
