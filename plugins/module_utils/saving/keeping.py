@@ -88,15 +88,13 @@ class Seen:
 class Verdict:
     """What people want of the state that the cluster shows, and what the keeper does now.
 
-    ``version``: the one to restore, or to save with ``lineage``. ``holds_back_counts``: the cluster
-    has temporary counts, and ``state`` the saved ones.
+    ``version``: the one to restore, or to save with ``lineage``.
     """
 
     state: State
     decision: Decision
     version: Version
     lineage: Lineage = Lineage()
-    holds_back_counts: bool = False
 
 
 def ran_on(
@@ -127,11 +125,12 @@ def ran_on(
 def consider(seen: Seen, shelf: Any, keepers: Keepers, clock: float, at: float) -> Verdict:
     """Decide one round of a keeper.
 
-    Notes in ``shelf`` (shelf.py) which blueprints Aether has removed. ``at``: the time of day.
+    Notes in ``shelf`` (shelf.py) which blueprints Aether has removed, and whether the cluster has
+    temporary counts. ``at``: the time of day.
     """
     running = ran_on(shelf.confirmed, seen.uptimes, clock, keepers.runs, keepers.me)
     lasted = len(running) >= keepers.enough_to_last
-    anew = not lasted and keepers.me not in running
+    anew = not lasted and keepers.me not in running and not _carriers(seen, keepers)
     saved = shelf.copy.state if shelf.copy else State()
     # After a power cut, a blueprint that was removed before gets another chance.
     before = shelf.removals if lasted else replace(shelf.removals, by_product=frozenset())
@@ -144,6 +143,7 @@ def consider(seen: Seen, shelf: Any, keepers: Keepers, clock: float, at: float) 
     if not _is_saved_by_another(shown, keepers):  # this host may have missed the end of a drain
         are_moving = seen.is_locked and seen.quiet < COUNTS_REST
         now = with_saved_counts(shown, saved, seen.lowered, are_moving)
+    shelf.holds_back_counts = now != shown
 
     choice = choose(keepers)
     decision = decide(now, seen, shelf, keepers, lasted, anew)
@@ -155,7 +155,18 @@ def consider(seen: Seen, shelf: Any, keepers: Keepers, clock: float, at: float) 
     present = Saved(Version(number, utc(at), digest(now)), now)
     restored = [] if lasted else _restored_heads(now, seen, shelf, keepers, choice)
     lineage = lineage_of(present, keepers, shelf.copy_of, lasted, restored)
-    return Verdict(now, decision, present.version, lineage, holds_back_counts=now != shown)
+    return Verdict(now, decision, present.version, lineage)
+
+
+def _carriers(seen: Seen, keepers: Keepers) -> list[str]:
+    """Find the healthy members that have carried the state through a playbook's restarts so far.
+
+    A playbook may start a majority between two looks of a keeper, as a replacement does. A
+    keeper that knows the running cluster has the last word: it may have seen a restore.
+    """
+    if not seen.is_locked or keepers.up_to_date:
+        return []
+    return [member for member in keepers.witnesses if member in seen.uptimes]
 
 
 def decide(
@@ -165,7 +176,7 @@ def decide(
 
     ``now``: what people want of ``seen.state``. ``lasted``: a majority has run on since it showed
     the newest saved state, so all differences are wanted. ``anew``: neither a majority nor the own
-    node has.
+    node has, and no member has carried the state through a playbook's restarts.
     """
     mine = shelf.copy
     has_content = now.anything(seen.defaults)
@@ -194,14 +205,21 @@ def _after_absence(now: State, seen: Seen, keepers: Keepers) -> Decision | None:
     """Follow the keepers that know the running cluster, as a host that is new or was away."""
     others = [member for member in keepers.up_to_date if member != keepers.me]
     if not others:
-        return None
+        carriers = _carriers(seen, keepers)
+        return _wait_for_save(carriers[0]) if carriers and keepers.me not in carriers else None
     if _is_saved_by_another(now, keepers):
         # One host's word must not keep a cluster empty.
         is_credible = len(others) > 1 or now.anything(seen.defaults)
         return Decision(SAVE, SAVED_ELSEWHERE) if is_credible else None
-    if seen.quiet < TURN or seen.is_locked:
-        return Decision(WAIT, f"The state is saved here when {others[0]} has saved it.")
+    # This host may have joined after a drain was noted.
+    has_temporary_counts = any(keepers.told[member].holds_back_counts for member in others)
+    if seen.quiet < TURN or seen.is_locked or has_temporary_counts:
+        return _wait_for_save(others[0])
     return Decision(SAVE, "The state has changed.") if len(others) > 1 else None
+
+
+def _wait_for_save(member: str) -> Decision:
+    return Decision(WAIT, f"The state is saved here when {member} has saved it.")
 
 
 def _after_new_start(now: State, seen: Seen, shelf: Any, keepers: Keepers) -> Decision:

@@ -52,6 +52,7 @@ class Shelf:
 
     ``copy``: the newest state that can be read. ``say`` logs a sentence.
     ``removals``: who has removed blueprints that the cluster lacks.
+    ``holds_back_counts``: whether the cluster has temporary counts, which are not saved.
     """
 
     def __init__(self, folder: str, cluster: str, keep: int, say: Callable[[str], None]):
@@ -69,6 +70,7 @@ class Shelf:
         self.agreed = mark(agreed) if agreed else None
         known = (frozenset(memory.get(name) or ()) for name in ("kept", "deletions", "past"))
         self.removals = Removals(*known)
+        self.holds_back_counts = False
         remembered = filter(None, map(version_from, memory.get("versions") or ()))
         found = {v for v in remembered if os.path.isdir(self.path_of(v))}
         self.versions = sorted(found.union(self._in_manifests()), reverse=True)
@@ -96,6 +98,7 @@ class Shelf:
             age,
             told_heads=tuple(heads),
             confirmed_runs=self.confirmed.runs,
+            holds_back_counts=self.holds_back_counts,
         )
 
     def copy_of(self, version: Version) -> Saved | None:

@@ -47,6 +47,7 @@ FORM = {
     "heads": ([{}],),
     "confirmed_runs": ({str: str},),
     "unreadable": ([str],),
+    "holds_back_counts": (bool,),
 }
 
 
@@ -67,6 +68,7 @@ class Report:
     ``told_heads``: see ``heads``. Empty before collection 0.12.0, as is ``confirmed_runs``: the
     ``run`` of each member when the cluster last showed the newest state.
     ``unreadable``: sentences about its newest states that are damaged. Only an inspection has them.
+    ``holds_back_counts``: the cluster has temporary counts, which it does not save.
     """
 
     versions: tuple[Version, ...] = ()
@@ -87,6 +89,7 @@ class Report:
     told_heads: tuple[Copy, ...] = ()
     confirmed_runs: Mapping[str, str] = field(default_factory=dict)
     unreadable: tuple[str, ...] = ()
+    holds_back_counts: bool = False
 
     @cached_property
     def heads(self) -> tuple[Copy, ...]:
@@ -157,6 +160,7 @@ def report_from(data: Any) -> Report | None:
         told_heads=tuple(filter(None, heads)),
         confirmed_runs=data.get("confirmed_runs") or {},
         unreadable=tuple((data.get("unreadable") or ())[:MOST]),
+        holds_back_counts=bool(data.get("holds_back_counts")),
     )
 
 
@@ -199,6 +203,15 @@ class Keepers:
             if len(same) >= min(self.enough_to_last, majority(size_then)):
                 newest[member] = head
         return newest
+
+    @property
+    def witnesses(self) -> list[str]:
+        """The members whose nodes have not restarted since their keepers saw their saved state."""
+        return [
+            member
+            for member, report in self.believed.items()
+            if report.run and report.confirmed_runs.get(member) == report.run
+        ]
 
     @property
     def silent(self) -> list[str]:

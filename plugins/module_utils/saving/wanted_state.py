@@ -9,6 +9,7 @@
 * It is wanted when each of its slices has run. Until then the former version is.
 * It is not wanted any more when people have deleted it. The product also removes blueprints, of
   which a slice cannot start (docs/product.md 6). Nobody wanted that.
+* The copy that serves during a deployment is not wanted.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..basics.names import base, version_of
+from ..basics.names import STAND_IN_SUFFIX, base, version_of
 from ..cluster.failures import DELETED, FAILED, Event
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
@@ -81,7 +82,8 @@ def wanted(
     # One blueprint of each application: tools that make an id for each version may leave more.
     for blueprint in sorted(shown.blueprints, key=_release, reverse=True):
         is_newest = not any(is_version_of(blueprint, newer) for newer in running)
-        if is_newest and has_run(blueprint, saved, active):
+        is_stand_in = _is_new_stand_in(blueprint, shown, saved)
+        if is_newest and not is_stand_in and has_run(blueprint, saved, active):
             running.append(blueprint)
     present = {b.id for b in shown.blueprints}
     former = [
@@ -120,6 +122,23 @@ def has_run(blueprint: Kept, saved: State, active: Collection[str]) -> bool:
     own = blueprint.own
     return own <= set(active) or any(
         b.id == blueprint.id and b.own == own for b in saved.blueprints
+    )
+
+
+def _is_new_stand_in(blueprint: Kept, shown: State, saved: State) -> bool:
+    """Tell whether a blueprint is the copy of another application, and is not saved yet.
+
+    Earlier keepers have saved such copies. Without it, the restore of their state would never end.
+    """
+    names = {base(name) for name in (blueprint.id, *blueprint.own)}
+    if not all(name.endswith(STAND_IN_SUFFIX) for name in names):
+        return False
+    if any(other.id == blueprint.id for other in saved.blueprints):
+        return False
+    return any(
+        base(name) + STAND_IN_SUFFIX in names
+        for other in (*shown.blueprints, *saved.blueprints)
+        for name in (other.id, *other.own)
     )
 
 

@@ -125,7 +125,7 @@ class Keeper:
         # Nothing but the members' events tells that people have deleted what the product removed.
         is_open = not self.saved_state.is_final or self.host.shelf.removals.by_product
         is_old = self._looked - self._read > READ_EVERY
-        if is_open or is_old or self.saved_state.holds_back_counts:
+        if is_open or is_old or self.host.shelf.holds_back_counts:
             return True
         return self.host.me not in look.healthy
 

@@ -38,6 +38,7 @@ from aether.saving.versions import Keepers, Report
 from aether.saving.wanted_counts import lowered_slices
 
 from .check_record import CheckRecord
+from .restore_watch import RestoreWatch
 
 # Seconds to wait for the slices. After that, the keeper goes on, and looks again.
 SLICES_START = 20.0
@@ -62,6 +63,7 @@ class Host:
         self.shelf = Shelf(config.folder, config.cluster, config.versions, log)
         self.has_trouble = self.cannot_copy = self.restarts = False
         self.checks = CheckRecord(config.folder)
+        self.restore_watch = RestoreWatch()
         self.is_leaving = False  # the health check fails, because the node is about to restart
         self._upkeeps = Upkeeps(self)
         self._upkeep: Upkeep | None = None

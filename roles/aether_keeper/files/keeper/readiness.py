@@ -9,17 +9,21 @@ from __future__ import annotations
 import threading
 import time
 
+from aether.api.deadlines import within
 from aether.basics.errors import AetherError
 from aether.basics.waiting import Lasting
+from aether.cluster.model import ACTIVE
 from aether.host.notes.maintenance import is_marked
-from aether.operations.members.serving import HANGS, RouteCheck, why_not_serving
+from aether.operations.members.serving import HANGS, QUESTION_TIMEOUT, RouteCheck, why_not_serving
 from aether.operations.session import Session
 from aether.operations.state.upkeep import RENEWAL
+from aether.saving.versions import Keepers
 
 from .host import Host
 
 CACHED_FOR = 0.5  # seconds; many balancers may ask
 HANGS_AFTER = 10.0  # seconds; a peak of load slows down all members at once
+RESTORING = "the state is being restored, and not all slices run yet"
 
 
 class Readiness:
@@ -57,7 +61,26 @@ class Readiness:
                 self._opened, self._run = time.monotonic(), run
                 if previous:
                     previous.client.close()
-            return why_not_serving(self._session, self._host.me, routes=self._routes)
+            why = why_not_serving(self._session, self._host.me, routes=self._routes)
+            return why or (RESTORING if self._awaits_restore(self._session, run) else "")
         except AetherError:  # the keeper's own trouble, which its loop reports
             self._opened = float("-inf")
             return "" if run else "the node is not running"
+
+    def _awaits_restore(self, session: Session, run: str) -> bool:
+        """Asks nobody once the keeper has seen its saved state in this run of the node."""
+        host = self._host
+        watch = host.restore_watch
+        is_confirmed = host.shelf.confirmed.runs.get(host.me) == run
+        if watch.has_ended(run) or (is_confirmed and not watch.is_under_way(run)):
+            return False
+        # The keepers first: the slices must not be older than their word that nothing is missing.
+        with within(QUESTION_TIMEOUT):
+            told = {**host.other_keepers(), host.me: host.shelf.report(run)}
+        keepers = Keepers(host.me, tuple(told), told)
+        with within(2 * QUESTION_TIMEOUT):
+            view = session.ask(host.me, session.dialect.read_view)
+        if view.answers:
+            active = {each.artifact for each in view.instances if each.state == ACTIVE}
+            watch.note(keepers, set(view.targets), active, is_complete=bool(keepers.witnesses))
+        return watch.holds_traffic(run)

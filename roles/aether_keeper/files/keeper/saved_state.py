@@ -25,13 +25,11 @@ class SavedState:
     """``is_shared``: whether a majority of hosts has the newest state.
 
     ``is_final``: whether the whole state need not be read again before something changes.
-    ``holds_back_counts``: whether the cluster has temporary counts, which are not saved.
     """
 
     def __init__(self, host: Host):
         self.host, self.shelf = host, host.shelf
         self.is_shared = self.is_final = False
-        self.holds_back_counts = False
         self._shown = "", 0.0  # checksum of what the cluster shows, and since when
         self._searched = ""  # path of the state whose missing JARs were looked for
 
@@ -60,7 +58,8 @@ class SavedState:
         action, why = verdict.decision
         version = verdict.version
         gathered.state = verdict.state
-        self.holds_back_counts = verdict.holds_back_counts
+        is_complete = action in (keeping.SAVE, keeping.NOTHING)
+        self.host.restore_watch.note(keepers, set(shown.counts or ()), seen.active, is_complete)
         if action == keeping.NOTHING and self._finds_missing_jars(gathered):
             action, why = keeping.SAVE, "The saved state lacks JARs that this host has."
         has_run = [blueprint.own for blueprint in verdict.state.blueprints]
@@ -88,7 +87,7 @@ class SavedState:
             write = partial(store, gathered=gathered, previous=copy, **about)
             self.shelf.add(version, write)
             log("Version %d is saved in %s." % (version.number, self.shelf.path_of(version)))
-        return action in (keeping.SAVE, keeping.NOTHING)
+        return is_complete
 
     def _finds_missing_jars(self, gathered: Gathered) -> bool:
         """Earlier releases saved no JARs from the disk. It is searched once for each state."""

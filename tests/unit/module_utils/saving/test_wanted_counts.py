@@ -61,3 +61,16 @@ def test_counts_are_saved_when_a_playbook_ends_or_leaves_them_alone(
         monkeypatch.setattr("aether.saving.keeping.COUNTS_REST", 0.0)
     hosts.settle()
     assert saved_counts(hosts) == {3}
+
+
+def test_an_upload_that_no_blueprint_names_is_not_saved(hosts):
+    before = hosts.versions()
+    path = "/repository/org/pragmatica/ansible/shop/1.0.0/shop-1.0.0-blueprint.jar"
+    assert hosts.cluster.request("PUT", "n1", path, b"a blueprint")[0] == 201
+    hosts.settle()
+    assert hosts.versions() == before
+    scale(hosts, 3)
+    assert saved_counts(hosts) == {3}
+    files = [file for file in (hosts.folder / "n1").rglob("*") if file.is_file()]
+    assert not [file for file in files if "pragmatica.ansible" in file.name]
+    assert not [file for file in files if b"pragmatica.ansible" in file.read_bytes()]

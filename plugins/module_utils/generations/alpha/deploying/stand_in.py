@@ -14,6 +14,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ....basics.errors import AetherError
+from ....basics.names import STAND_IN_SUFFIX
 from ....cluster.blueprint_text import renamed_in
 from ....cluster.blueprints import Blueprint, Slice, made_of
 from ....cluster.slice_plan import Policy, SlicePlan
@@ -23,12 +24,11 @@ from ....operations.applications.released import renamed
 from ....operations.generation import JarStore
 from ....operations.session import Session
 
-SUFFIX = "-former"
 ACTIVE_WITHIN, GONE_WITHIN = 60.0, 15.0  # seconds
 
 
 def copy_of(name: str) -> str:
-    return renamed(name, SUFFIX)
+    return renamed(name, STAND_IN_SUFFIX)
 
 
 def start(session: Session, plan: SlicePlan, previous: Blueprint, jars: JarStore) -> None:
@@ -52,7 +52,8 @@ def stop(session: Session, previous: Blueprint) -> None:
     except AetherError as error:
         if error.kind not in ("not_settled", "overruled"):
             raise
-        if any(SUFFIX in name for view in session.last.answering for name in view.loaded or ()):
+        loaded = [name for view in session.last.answering for name in view.loaded or ()]
+        if any(STAND_IN_SUFFIX in name for name in loaded):
             session.say(error.message)
 
 
