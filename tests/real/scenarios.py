@@ -21,6 +21,7 @@ import graceful
 import growing
 import judge
 import large
+import lost_hosts
 import orders
 import own_roles
 import recovery
@@ -365,6 +366,7 @@ SCENARIOS = {
         *recovery.SCENARIOS,
         random_plays,
         *replacement.SCENARIOS,
+        *lost_hosts.SCENARIOS,
         *switchover.SCENARIOS,
         *large.SCENARIOS,
     )
