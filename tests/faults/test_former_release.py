@@ -233,7 +233,7 @@ def test_the_programs_of_0_12_0_are_replaced_and_that_release_can_return(tmp_pat
         def update_and_save(environment, warning):
             lab.more = environment
             lab.play("site", THREE)
-            lab.play("monitoring", THREE, monitoring=["n1"], aether_monitoring_prometheus="files")
+            lab.play("monitoring", THREE, monitoring=["n1"])
             threshold = {"metric": "cpu.usage", "warning": warning, "critical": 0.9}
             lab.request("POST", "n1", "/api/thresholds", json.dumps(threshold))
             lab.wait(partial(lab.has_saved, str(warning), *THREE), "all keepers to save")

@@ -63,6 +63,7 @@ def keeper_of(cluster, member, is_locked=False):
     host.other_keepers = {name: SimpleNamespace(trouble=False) for name in cluster.ids}.copy
     keeper = upkeep.Upkeep(host)
     keeper.lost_parts = Mock()
+    keeper.own_debt = Mock(**{"pay.return_value": False})
     keeper.node._restart_gracefully = Mock()
     return keeper
 

@@ -53,11 +53,7 @@ def test_a_slice_that_is_only_called_is_a_dependency(tmp_path):
         ]
 
 
-def test_samples_and_events_have_the_date_of_the_member():
+def test_events_have_the_date_of_the_member():
     with routed_cluster(3, {"cart": 1}, clock_ahead=-300) as cluster:
-        cluster.get("n2", "/api/health")
-        samples = cluster.get("n2", "/api/metrics/history?range=5m")["nodes"]
         event = cluster.get("n2", "/api/events")[-1]["timestamp"]
-        dates = [samples[node][-1]["timestamp"] / 1000 for node in cluster.ids]
-        dates.append(datetime.fromisoformat(event).timestamp())
-        assert dates == pytest.approx([time.time() - 300] * 4, abs=1)
+        assert datetime.fromisoformat(event).timestamp() == pytest.approx(time.time() - 300, abs=1)

@@ -21,7 +21,6 @@ from datetime import datetime, timezone
 from typing import Any, Callable, List, Tuple
 from urllib.parse import parse_qsl
 
-from .history import SAMPLING
 from .http import Request, Response
 from .repository import path_of
 from .settings import HIDDEN, SENSITIVE, tomllib
@@ -110,7 +109,6 @@ class Api:
         yield "GET", "/api/events", self.events
         yield "GET", "/api/certificate", lambda r: self.certificate()
         yield "GET", "/api/metrics", self.metrics
-        yield "GET", "/api/metrics/history", lambda r: self.node.history.shown(dict(parse_qsl(r.query)).get("range", "1h"))
         yield "GET", "/api/metrics/prometheus", lambda r: self.node.meter.prometheus(self.node.switches.heap_mb * 2**20)
         yield "GET", "/api/invocation-metrics", lambda r: self.node.meter.invocations()
         yield "GET", "/api/node-metrics", lambda r: [{"nodeId": m, "cpuUsage": 0.0, "heapUsedMb": 0, "heapMaxMb": 0} for m in self.node.members()]
@@ -157,8 +155,6 @@ class Api:
                     break
         if handler is None:
             return Response(404, "File not found: %s" % request.path, "text/plain; charset=UTF-8")
-        if request.path in SAMPLING:
-            node.history.take_own()
         try:
             answer = handler(request, *groups)
             if asyncio.iscoroutine(answer):

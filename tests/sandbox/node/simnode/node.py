@@ -23,7 +23,6 @@ from .api import Api
 from .application import Application
 from .consensus import Consensus
 from .duties import Duties
-from .history import History
 from .http import HttpServer, with_request_ids
 from .meter import Meter
 from .network import BEAT, Network
@@ -60,7 +59,6 @@ class Node:
         self.consensus = Consensus(self)
         self.duties = Duties(self)
         self.meter = Meter(switches, self.duties.slices.loaded)
-        self.history = History(self)
         self.repository = Repository(self)
         self.application = Application(self)
         self.routes = RouteTable(self)
@@ -291,7 +289,6 @@ class Node:
         if not self.leaving:
             self.network.tick()
             self.duties.withdraw()
-            self.history.take_ping()
 
     async def _own_writes(self):
         """The switch ``write_every``: a client that writes all the time, one write after the other."""

@@ -128,7 +128,7 @@ class Debts:
             noted = note["restore"].get(artifact)
             # People may have scaled the slice while they held a drain.
             is_under_way = not note["hold"] or (note["node"], note["phase"]) == (member, "draining")
-            if noted and (is_under_way or noted["to"] == wanted):
+            if noted and (is_under_way or noted["to"] <= wanted <= noted["from"]):
                 earlier = noted
         # The autoscaler may have raised the count since the earlier note.
         debt = {**earlier, "from": max(earlier.get("from", 0), wanted), "to": count}
