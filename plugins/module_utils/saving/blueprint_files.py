@@ -155,12 +155,12 @@ def _as_kept(file: Blueprint, state: State) -> Blueprint:
     """Prefer the cluster's copy of this file, which has the present numbers."""
     kept = next(b for b in state.blueprints if b.id == file.id)
     noted = from_note(state.overrides.get(note_of(file.id)))
-    if noted is None or without_counts(noted) != without_counts(file):
+    if noted is None or _without_counts(noted) != _without_counts(file):
         return file
     return from_toml(whole_file(state, kept))[0] or file
 
 
-def without_counts(file: Blueprint) -> object:
+def _without_counts(file: Blueprint) -> object:
     """Make files comparable: a deployment may have taken the counts from the inventory."""
     plain = file if file.more else made_of(file.id, file.slices)
     lowest = {entry.artifact: entry.own_minimum for entry in file.slices}

@@ -22,7 +22,6 @@ from ...cluster.look import Layout
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import Policy, SlicePlan, plan_apply, plan_delete, plan_scale
 from ...cluster.succession import running_version, with_id
-from ...saving.blueprint_files import without_counts
 from ..session import Session
 from ..via_leader import ask, key_refusals, nobody_answers
 from .messages import refused
@@ -130,10 +129,8 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
         blueprint.text
     ):
         return True  # only this file tells whose they are
-    if not (noted.more or blueprint.more):
-        return False
-    is_kept = noted.counts == plan.current.slices
-    return not (is_kept and without_counts(noted) == without_counts(blueprint))
+    kept = noted if noted.counts == plan.current.slices else Blueprint("", ())
+    return kept.text != blueprint.text and (kept.more or blueprint.more)
 
 
 def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:

@@ -22,6 +22,7 @@ from ....api.client import Answer
 from ....basics.causes import once_each
 from ....basics.errors import AetherError
 from ....basics.waiting import SOON, Polled
+from ....cluster.blueprint_text import noted_defaults
 from ....cluster.blueprints import Blueprint, Document, with_counts
 from ....cluster.placement import Numbers, wanted_numbers
 from ....cluster.report import short
@@ -29,6 +30,7 @@ from ....host.jars.slice_jar import BLUEPRINT
 from ....operations.applications.released import (
     former_blueprint,
     keep_file,
+    kept_file,
     noted_file,
     read_documents,
 )
@@ -90,11 +92,15 @@ def align_blueprints(
     numbers = dict(shown)
     reasons = {}
     for document in read_documents(session) if artifacts else ():
+        differing = []
         for artifact in document.slices.keys() & shown.keys() & set(artifacts):
             count, minimum = shown[artifact]
             numbers[artifact] = [count, min(count, (minimums or {}).get(artifact, minimum))]
             if [document.slices[artifact], minimum] != numbers[artifact]:
-                reasons[artifact] = f"{artifact} has {count} instances."
+                differing.append(artifact)
+        raises_minimum = any(numbers[a][1] > shown[a][1] for a in differing)
+        if differing and (raises_minimum or not _stays_as_written(session, document)):
+            reasons.update({a: f"{a} has {numbers[a][0]} instances." for a in differing})
     apply_again(session, numbers, reasons)
 
 
@@ -155,6 +161,12 @@ def keep_from_removal(session: Session, identity: str, text: str) -> None:
     why = "once more, so that a lost race does not remove it"
     with suppress(AetherError):
         send_blueprint(session, identity, text, why, lambda: True)
+
+
+def _stays_as_written(session: Session, document: Document) -> bool:
+    """A file with further sections must match its saved states, unless we have changed it."""
+    file = kept_file(session, document)
+    return bool(file and file.more and not noted_defaults(file.text))
 
 
 def _as_jar(text: str) -> bytes:

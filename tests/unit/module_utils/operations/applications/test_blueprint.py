@@ -230,7 +230,7 @@ def test_a_key_that_may_too_little_is_refused_before_anything_is_touched():
     with SimCluster(3, api_keys=keys) as cluster:
         cluster.key = "admin-key-00000000"
         cluster.start_all()
-        scaling, another = {"artifact": CART, "instances": 3}, {"content": toml(cart=(1, 1))}
+        scaling, another = {"artifact": CART, "instances": 3}, {"content": toml(cart=(2, 1), shop=(1, 1))}
         assert applied(cluster, api_key="admin-key-00000000", content=toml(cart=(2, 1)))["changed"]
         before = {n: node.store.entries.copy() for n, node in cluster.nodes.items()}
         for key, request, role in (
@@ -243,6 +243,7 @@ def test_a_key_that_may_too_little_is_refused_before_anything_is_touched():
         assert not applied(cluster, api_key="reading-key-000000", content=toml(cart=(2, 1)))["changed"]  # where nothing differs nothing is asked for
         assert {n: node.store.entries for n, node in cluster.nodes.items()} == before
         assert applied(cluster, api_key="drain-key-00000000", **scaling)["changed"]
+        assert applied(cluster, api_key="drain-key-00000000", content=toml(cart=(2, 2)))["changed"] and count(cluster) == 2
         assert applied(cluster, api_key="admin-key-00000000", state="absent", id=ID)["changed"]
 
 

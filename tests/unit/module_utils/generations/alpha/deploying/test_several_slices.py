@@ -124,7 +124,7 @@ def test_a_caller_that_was_activated_too_early_costs_no_other_slice(tmp_path):
 
 def test_after_a_removal_only_a_first_release_gets_another_try(tmp_path, monkeypatch):
     """It waits for the end of the removal. For a new version the way back is quicker."""
-    monkeypatch.setattr(april, "keep_from_removal", lambda _session, _text: None)
+    monkeypatch.setattr(april, "keep_from_removal", lambda *_blueprint: None)
     with members(tmp_path, early_slice="front", early_activations=3, removal_lasts=8.0) as cluster:
         assert len(writes(release(cluster))) > 1
         assert "not found in SliceStore" not in str(cluster.get("n1", "/api/events"))
@@ -197,7 +197,7 @@ def test_instances_that_are_given_up_come_with_another_try(tmp_path, monkeypatch
     monkeypatch.setattr(follow.NewEvents, "read", lambda _self: [])
     monkeypatch.setattr(Failing, "removed", lambda _self: {})
     for module in (restoration, april):
-        monkeypatch.setattr(module, "keep_from_removal", lambda _session, _text: None)
+        monkeypatch.setattr(module, "keep_from_removal", lambda *_blueprint: None)
     saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
     with members(tmp_path, early_slice="front") as cluster:
         if task == "restore":
@@ -228,7 +228,8 @@ def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
         release(cluster)
         error = failure(cluster, "1.1.0")
         assert error.kind == "failed" and error.message.count("IllegalStateException") == 1
-        assert writes(error.data["result"]) == ["POST", "POST"]
+        # The minimums of the previous version, the new one, and the rollback.
+        assert writes(error.data["result"]) == ["POST", "POST", "POST"]
         assert loaded(cluster) == whole("1.0.0")
 
 

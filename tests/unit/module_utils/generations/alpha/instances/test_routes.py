@@ -569,6 +569,7 @@ def test_no_keeper_makes_another_repair_while_routes_are_lost(keeper):
         host.other_keepers = {name: SimpleNamespace(trouble=False) for name in cluster.ids}.copy
         duties = upkeep.Upkeep(host)
         others = duties.node = duties.lost_parts = Mock(host=host)
+        duties.own_debt = Mock(**{"pay.return_value": False})
         with connect() as reading:
             duties.after_saving(reading, reading.look())
             assert others.method_calls == []
