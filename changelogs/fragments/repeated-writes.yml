@@ -3,7 +3,7 @@ bugfixes:
   - >-
     On 1.0.0-alpha and the April candidate, a drain or another count could lose many messages if the
     slice had just started or unloaded on the same member, because Aether sometimes repeats that after
-    30 seconds. Playbooks and modules now wait up to 33 seconds between two such changes.
+    30 seconds. Playbooks and modules now wait until the last such change is 33 seconds old.
   - >-
     A graceful step waits for stale entries for seven minutes in all, instead of seven minutes for each
     of its attempts.

@@ -157,6 +157,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -34,9 +34,8 @@ notes:
   - A node is drained when it is decommissioned and has no slice instance in any member's view.
   - With O(api=runbook), nothing shows whether a node without slices is drained. It gets the request
     each time, and the task reports no change.
-  - Aether 1.0.0-alpha and the April candidate may repeat a start or an unload after 30 seconds. So
-    the task waits up to 33 seconds before it moves a slice that has just changed, for example
-    through O(make_room=true). That wait does not count toward O(timeout).
+  - Any restart puts a drained member back on duty. The playbook or the member's keeper then
+    restores the counts that O(make_room=true) has lowered.
   - A drain that is cancelled by something else, such as a restart of the node, is started again
     once.
   - Before the first write, the task notes how to undo the drain, on the members' hosts and in
@@ -133,6 +132,7 @@ extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
   - pragmatica.aether.runbook
+  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -124,6 +124,7 @@ extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
   - pragmatica.aether.runbook
+  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

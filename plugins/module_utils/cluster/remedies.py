@@ -104,6 +104,7 @@ REMEDIES = {
     "lowered": Remedy(SITE),
     "fewer_instances": Remedy(SITE),
     "unheld_count": Remedy(SITE),
+    "unknown_minimum": Remedy(DEPLOY.play),
     "slice_instances": BY_HAND,
     "unreadable_drain": BY_HAND,
     "small_heap": Remedy(RESTART),

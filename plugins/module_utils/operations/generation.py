@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Generic, NamedTuple, Protocol, TypeVar
+from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 
 from ..api.management.api import Api
 from ..basics.errors import Data, Options
@@ -36,13 +36,6 @@ if TYPE_CHECKING:
 
 # A session holds its generation, so this file cannot import its class.
 Session_contra = TypeVar("Session_contra", contravariant=True)
-
-
-class UnheldCount(NamedTuple):
-    """Slices whose counts the autoscaler may lower. ``can_be_held``: by ``Slices.hold_counts``."""
-
-    sentence: str
-    can_be_held: bool
 
 
 class Members(Protocol[Session_contra]):
@@ -137,7 +130,7 @@ class Slices(Protocol):
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         """Keep the autoscaler from going below these counts. Returns remarks, and warnings."""
 
-    def unheld_counts(self, counts: Mapping[str, int]) -> list[UnheldCount]:
+    def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
         """Find those of these counts below which the autoscaler may still go."""
 
     def make_room(self, room: Room) -> set[str]:

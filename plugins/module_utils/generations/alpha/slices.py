@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 
 from ...api.client import EndpointTrouble
+from ...basics.findings import Finding
 from ...basics.times import utc
 from ...cluster.blueprints import Blueprint, with_counts
 from ...cluster.entries import OLD_AFTER
@@ -18,7 +19,6 @@ from ...cluster.model import View
 from ...cluster.serving_capacity import Room
 from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...operations.applications.slices import PlainSlices
-from ...operations.generation import UnheldCount
 from ...saving.saved import Saved
 from .deploying.executor import Executor
 from .deploying.restoration import Restoration
@@ -51,7 +51,7 @@ class Slices(PlainSlices):
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return hold_counts(self.session, counts)
 
-    def unheld_counts(self, counts: Mapping[str, int]) -> list[UnheldCount]:
+    def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
         return unheld_counts(self.session, counts)
 
     def make_room(self, room: Room) -> set[str]:

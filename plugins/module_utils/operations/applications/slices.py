@@ -13,6 +13,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 
 from ...basics.errors import AetherError
+from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
 from ...cluster.blueprints import Blueprint
 from ...cluster.extra_instances import Extra
@@ -76,7 +77,7 @@ class PlainSlices:
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return [], []
 
-    def unheld_counts(self, counts: Mapping[str, int]) -> list[generation.UnheldCount]:
+    def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
         return []
 
     def make_room(self, room: Room) -> set[str]:

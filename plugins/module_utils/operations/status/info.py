@@ -201,9 +201,8 @@ def _count_drift(session: Session, params: Options) -> list[ToFix]:
         changes = describe_changes(plan.running, higher)
         to_fix.append(ToFix("fewer_instances", f"{VARIABLE} asks for more instances: {changes}."))
     with suppress(AetherError):  # the blueprints could be read a moment ago
-        for unheld in session.slices.unheld_counts(plan.ruled.counts):
-            code = "unheld_count" if unheld.can_be_held else "slice_instances"
-            to_fix.append(ToFix(code, unheld.sentence))
+        unheld = session.slices.unheld_counts(plan.ruled.counts)
+        to_fix += [ToFix(finding.code, finding.sentence) for finding in unheld]
     return to_fix
 
 

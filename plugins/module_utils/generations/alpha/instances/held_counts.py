@@ -14,13 +14,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 
 from ....basics.errors import AetherError
+from ....basics.findings import Finding
 from ....cluster.blueprint_text import undecided_minimums
 from ....cluster.blueprints import Blueprint, Document, made_of, with_counts
 from ....cluster.placement import wanted_numbers
 from ....cluster.refusals import unsafe_to_write
 from ....cluster.report import short, some
 from ....operations.applications.released import keep_file, noted_file, read_documents
-from ....operations.generation import UnheldCount
 from ....operations.session import Session
 from ....operations.via_leader import key_refusals
 from .applying import set_minimums
@@ -46,17 +46,18 @@ def hold_counts(session: Session, counts: Mapping[str, int]) -> tuple[list[str],
     return remarks, warnings
 
 
-def unheld_counts(session: Session, counts: Mapping[str, int]) -> list[UnheldCount]:
-    """Find what ``hold_counts`` would change, or warn of."""
+def unheld_counts(session: Session, counts: Mapping[str, int]) -> list[Finding]:
+    """Find what ``hold_counts`` would change, or warn of. The codes are those of remedies.py."""
     unheld = []
     for document, minimums in _unheld(session, counts):
         sentence = MAY_LOWER.format(names(minimums))
         try:
             _file_to_hold(session, document, minimums)
         except AetherError as error:
-            unheld.append(UnheldCount(f"{sentence} {error.message}", can_be_held=False))
+            code = "unknown_minimum" if error.data.get("needs_file") else "slice_instances"
+            unheld.append(Finding(code, f"{sentence} {error.message}"))
         else:
-            unheld.append(UnheldCount(f"{sentence} Its minimum is lower.", can_be_held=True))
+            unheld.append(Finding("unheld_count", f"{sentence} Its minimum is lower."))
     return unheld
 
 
@@ -90,12 +91,14 @@ def _file_to_hold(session: Session, document: Document, artifacts: Collection[st
             "cannot",
             f"The minAvailable in the cluster's copy of {document.id} may be yours, or that of an"
             " earlier collection version. Run the playbook deploy with your file once.",
+            needs_file=True,
         )
     if file is None or (file.more and file.counts != document.slices):
         raise AetherError(
             "cannot",
             f"The cluster does not keep the file of {document.id}, so its minAvailable may be"
             " yours. Run the playbook deploy with that file once.",
+            needs_file=True,
         )
     targets = session.last.layout.targets
     if scaled := [short(a) for a in sorted(document.dependencies) if targets.get(a, 0) > 1]:

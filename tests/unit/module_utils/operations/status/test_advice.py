@@ -642,6 +642,12 @@ def scaled_down_and_up_without_the_inventory(april):
     yield
 
 
+@case("unknown_minimum")
+def deployed_without_the_collection(april):
+    april.counts = {"slice_instances": "80%"}
+    yield
+
+
 @case("slice_instances")
 def misspelled_slice(april):
     april.counts = {"slice_instances": {"org.example:card": 2}}
