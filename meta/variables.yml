@@ -58,9 +58,10 @@ every play:
   aether_api_key:
     type: str
     description: >-
-      The API key that the playbooks send. Keep it in a vault. The default is the environment
-      variable C(AETHER_API_KEY). If neither that nor C(aether_cluster_secret) is set, the playbooks
-      use the first key in C(aether_api_keys) that has the role ADMIN.
+      The API key that the playbooks send. Keep it in a vault. If the environment variable
+      C(AETHER_API_KEY) is set, the playbooks send that key instead. Without either key, and without
+      C(aether_cluster_secret), they send the first key in C(aether_api_keys) that has the role
+      ADMIN.
   aether_ca_path:
     type: path
     description: >-

@@ -4,8 +4,9 @@
 
 """What README repeats from the manual equals its source: the figures, and the first cluster.
 
-A row under "Figures" links to the section of its source, and names a row of that section's table
-by its first cells: ``<!-- row: CELL; CELL -->``. Its figures have the source's order.
+A row under "Figures" links to the section of its source, and names each of its rows in that
+section's table by the first cells: ``<!-- row: CELL; CELL -->``. A figure is ``7`` or ``2 to 7``.
+That of a count may continue with ``of 1,745``, or with ``of about 11,000`` for several runs.
 """
 
 from __future__ import annotations
@@ -18,7 +19,9 @@ import pytest
 ROOT = Path(__file__).resolve().parents[2]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 SOURCE = re.compile(r"\]\((docs/real\.md|docs/site/benchmarks\.md)#([\w-]+)\)")
-ROW = re.compile(r"<!-- row: (.*) -->")
+ROW = re.compile(r"<!-- row: (.*?) -->")
+FIGURE = re.compile(r"(?P<low>\d+)(?: to (?P<high>\d+))?(?: of (?P<about>about )?(?P<whole>\d+))?")
+COUNTS = ("failed requests", "lost messages")
 
 
 def sections(page: str) -> dict[str, str]:
@@ -35,32 +38,89 @@ def figure_items() -> list[str]:
     return rows
 
 
-def values_in_source(item: str) -> list[str]:
-    """Return the values of the row that an item names. A cell may have several."""
+def rows_in_source(item: str) -> list[dict[str, str]]:
+    """Return the rows that an item names, each by the headings of its table."""
     ((path, anchor),) = SOURCE.findall(item)
-    name = ROW.search(item)[1].replace("; ", " | ")
     section = sections((ROOT / path).read_text(encoding="utf-8"))[anchor]
-    rows = re.findall(rf"^\| {re.escape(name)} \| (.*) \|$", section, re.M)
-    assert len(rows) == 1, f"{path}#{anchor} has {len(rows)} rows that begin with: {name}"
-    return re.split(r" \| |[,;] ", rows[0])
+    head, *lines = re.findall(r"^\| (.*) \|$", section, re.M)
+    rows = []
+    for name in ROW.findall(item):
+        named = [line for line in lines if line.startswith(name.replace("; ", " | ") + " | ")]
+        assert len(named) == 1, f"{path}#{anchor} has {len(named)} rows that begin with: {name}"
+        rows.append(dict(zip(head.split(" | "), named[0].split(" | "), strict=True)))
+    return rows
 
 
-def test_the_figures_cover_the_four_changes_of_members():
-    verbs = {item.removeprefix("[").split()[0] for item in figure_items()}
-    assert verbs == {"Grow", "Shrink", "Replace", "Recover"}
+def numbers(cell: str) -> list[int]:
+    return [int(digits) for digits in re.findall(r"\d+", cell)]
 
 
-@pytest.mark.parametrize("item", figure_items(), ids=lambda item: item[1:30])
-def test_a_figure_equals_its_source(item):
-    figures = [figure.replace(",", "") for figure in item.split(" | ")[1:]]
-    values = values_in_source(item)
-    assert figures
-    later_values = iter(values)
-    differing = [figure for figure in figures if figure not in later_values]
-    assert differing == [], f"The source has: {values}"
+def read_figure(cell: str) -> tuple[int, int, re.Match[str]]:
+    figure = FIGURE.fullmatch(cell.replace(",", ""))
+    assert figure, f"This is no figure: {cell}"
+    return int(figure["low"]), int(figure["high"] or figure["low"]), figure
 
 
-@pytest.mark.parametrize("mark", ["ansible-galaxy", "[defaults]", "aether_nodes:"])
+def is_range_of_seconds(cell: str, rows: list[dict[str, str]]) -> bool:
+    """A source has the median and the slowest run, which tell the quicker of two runs."""
+    low, high, _figure = read_figure(cell)
+    medians, slowest = zip(*(numbers(row["seconds"]) for row in rows), strict=True)
+    if any(numbers(row["succeeded"])[1] > 2 for row in rows):
+        return high == max(slowest) and low <= min(medians)
+    quickest = min(2 * median - longest for median, longest in zip(medians, slowest, strict=True))
+    return high == max(slowest) and abs(low - quickest) <= 1
+
+
+def is_range_of_count(cell: str, totals: list[str], runs: int) -> bool:
+    """A source has only the sum of its runs."""
+    low, high, figure = read_figure(cell)
+    part, whole = map(sum, zip(*map(numbers, totals), strict=True))
+    fits_sum = high + low * (runs - 1) <= part <= low + high * (runs - 1)
+    usual_whole = pytest.approx(whole / runs, rel=0.1 if figure["about"] else 0)
+    return fits_sum and (not figure["whole"] or int(figure["whole"]) == usual_whole)
+
+
+def differing_columns(cells: list[str], rows: list[dict[str, str]]) -> list[str]:
+    said_runs, seconds, *counts = cells
+    runs = sum(numbers(row["succeeded"])[1] for row in rows)
+    fits = {"runs": said_runs == str(runs), "seconds": is_range_of_seconds(seconds, rows)}
+    for column, cell in zip(COUNTS, counts, strict=True):
+        fits[column] = is_range_of_count(cell, [row[column] for row in rows], runs)
+    return [column for column, does_fit in fits.items() if not does_fit]
+
+
+def test_each_change_of_members_has_one_row():
+    verbs = [re.match(r"\[(\w+)", item)[1] for item in figure_items()]
+    assert verbs == ["Grow", "Shrink", "Replace", "Recover"]
+
+
+@pytest.mark.parametrize("item", figure_items(), ids=lambda item: item[1:8])
+def test_a_figure_agrees_with_its_source(item):
+    rows = rows_in_source(item)
+    assert differing_columns(item.split(" | ")[1:], rows) == [], f"The source has: {rows}"
+
+
+@pytest.mark.parametrize(
+    ("cells", "differing"),
+    [
+        ("2 | 247 to 299 | 0 to 2 of about 11,000 | 7 to 70", []),
+        ("1 | 247 to 299 | 0 to 2 | 7 to 70", ["runs"]),
+        ("2 | 247 to 273 | 0 to 2 | 7 to 70", ["seconds"]),
+        ("2 | 200 to 299 | 0 to 2 | 7 to 70", ["seconds"]),
+        ("2 | 247 to 299 | 0 to 2 of about 22,000 | 7", list(COUNTS)),
+    ],
+)
+def test_a_range_without_the_worst_run_would_be_found(cells, differing):
+    row = {
+        "succeeded": "1 of 2; in 1: too many lost messages",
+        "seconds": "273, 299",
+        "failed requests": "2 of 22004",
+        "lost messages": "77 of 11379",
+    }
+    assert differing_columns(cells.split(" | "), [row]) == differing
+
+
+@pytest.mark.parametrize("mark", ["ansible-galaxy", "collections:", "[defaults]", "aether_nodes:"])
 def test_the_manual_has_the_same_first_cluster(mark):
     (block,) = [block for block in re.findall(r"```\w+\n.*?```", README, re.S) if mark in block]
     assert block in (ROOT / "docs/site/first-cluster.md").read_text(encoding="utf-8")

@@ -62,9 +62,10 @@ argument_specs:
       aether_keeper_api_key:
         type: str
         description: >-
-          The API key that the keeper sends. The default is the key of the playbooks. The role
-          VIEWER is enough to save the state, and restoring it needs ADMIN. Without a key, the
-          keeper gets the cluster secret, from which it derives the admin key of 1.0.0-rc4.
+          The API key that the keeper sends. The default is C(aether_api_key), and without that the
+          key that the playbooks send, which may be the environment's C(AETHER_API_KEY). Restoring
+          the state needs the role ADMIN. Without a key, the keeper gets the cluster secret, from
+          which it derives the admin key of 1.0.0-rc4.
       aether_keeper_python:
         type: path
         default: /usr/bin/python3

@@ -119,7 +119,8 @@ argument_specs:
       aether_monitoring_api_key:
         type: str
         description: >-
-          The API key of the exporter, from a vault. The role VIEWER is enough. By default that of the playbooks, C(aether_api_key).
+          The API key of the exporter, from a vault. The role VIEWER is enough. The default is
+          C(aether_api_key), and without that the key that the playbooks send.
       aether_monitoring_cluster_secret:
         type: str
         description: With TLS on the API v1, the secret from which the exporter derives its client certificates; by default that of the nodes.

@@ -52,9 +52,9 @@ argument_specs:
         default: OPERATOR
         choices: [VIEWER, OPERATOR, ADMIN]
         description: >-
-          The role that C(aether_api_key) must have. Changing members and scaling need V(OPERATOR),
-          and applying blueprints needs V(ADMIN). The check asks the running nodes whether the key
-          has this role. With V(VIEWER), the key is not checked.
+          The role that the API key of the playbooks must have. The check asks the running nodes
+          whether the key has this role. With V(VIEWER), the key is not checked. The manual's page
+          "TLS and API keys" has the role that each playbook needs.
       aether_api:
         type: str
         default: auto
@@ -129,7 +129,8 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          The path of C(aether-node.jar) on the controller. The playbooks copy it to the hosts.
+          The path of C(aether-node.jar) on the controller. The playbooks copy it to the hosts. Those
+          that keep the members' build, such as C(rolling_restart), only warn if it is missing.
       aether_jar_url:
         type: str
         default: ""

@@ -205,8 +205,10 @@ argument_specs:
       aether_drain_timeout:
         type: float
         description: >-
-          Seconds to wait at each stage of a drain. The default is 30, plus 5 for each slice on the
-          member.
+          Seconds for each of the two waits of a drain. If it is not set, a drain waits up to 400
+          seconds for a stale entry that blocks the only free member. It then waits 30 seconds, plus
+          5 for each slice, until the slices have moved. A value replaces both limits, so a low one
+          lets more members stop without a drain.
       aether_sync_attempts:
         type: int
         default: 8
