@@ -53,8 +53,8 @@ COLUMNS = {
 WITH_TOPICS = "with topics"  # among the conditions
 PROCESSORS = "--processors"
 OPERATOR_KEY = "with an OPERATOR key"
-# Each of these conditions gets a row of its own.
-CHOICES = (WITH_TOPICS, PROCESSORS, OPERATOR_KEY, "aether_slice_instances")
+# Each of these conditions gets a row of its own. With any other, a run replaces the previous row.
+CHOICES = (WITH_TOPICS, "aether_slice_instances")
 SHARED = "In all rows: "  # the conditions that stand once, above their table
 
 

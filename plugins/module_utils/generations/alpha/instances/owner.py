@@ -95,7 +95,7 @@ class Owner:
         self._order = UnloadOrder()
         self._repeated_writes = RepeatedWrites(session)
         self._failed_drains: Counter[str] = Counter()
-        self._gaps: list[str] = []
+        self._warnings: list[str] = []
         self._has_stuck_drain = False
         self._has_moved = False
         self._drained_at = NEVER
@@ -298,7 +298,19 @@ class Owner:
             for artifact in set(planner.with_surplus()).intersection(artifacts)
             if artifact in planner.routing.subscribers or planner.exposed_by_unload(artifact)
         ]
-        self._repair.raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
+        self._keep_as_extras({artifact: planner.counted(artifact) for artifact in surplus})
+
+    def _keep_as_extras(self, counts: Mapping[str, int]) -> None:
+        """Raise counts to what the leader counts, and say so: a later move has to lower them."""
+        self._repair.raise_counts(counts)
+        for artifact, count in counts.items():
+            sentence = (
+                f"At {time_of_day(time.time())}, Aether counted too many instances of"
+                f" {short(artifact)}, after a stale entry or a stuck drain. Its count was raised to"
+                f" {count} for a while, because an unload could have failed requests."
+            )
+            self.session.say(sentence)
+            self._warn(sentence)
 
     def _announce_gap(self, exposed: Collection[str]) -> None:
         if not exposed or self.session.check_mode:
@@ -307,12 +319,15 @@ class Owner:
             f"Requests to {names(exposed)} may fail for a few seconds: the members forget"
             " these routes until another instance has started."
         )
-        sentence = (
+        self._warn(
             f"Requests to {names(exposed)} may have failed for a few seconds after"
             f" {time_of_day(time.time())}, when the members could forget these routes."
         )
+
+    def _warn(self, sentence: str) -> None:
+        """Keep a sentence for the task's result, and for the last lines of its run."""
         self._log.note_warning(sentence)
-        self._gaps.append(f"Warning: {sentence}")
+        self._warnings.append(f"Warning: {sentence}")
 
     # --- afterwards
 
@@ -354,7 +369,7 @@ class Owner:
         if planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
             check_routes(self.session)
-        remarks = list(self._gaps)
+        remarks = list(self._warnings)
         if extras:
             remarks += [*describe(extras), "rolling_restart removes extra instances."]
         lacking = planner.lacking() if self._has_moved else ()
@@ -456,7 +471,7 @@ class Owner:
             planner = self._planner()
             count = planner.counted(artifact)
             if planner.exposed_by_unload(artifact) and count <= len(layout.on_duty):
-                self._repair.raise_counts({artifact: count})
+                self._keep_as_extras({artifact: count})
                 self.session.observe()
             else:
                 self.moves.scale(artifact, layout.targets[artifact])

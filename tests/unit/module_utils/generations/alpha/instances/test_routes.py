@@ -41,6 +41,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import blueprint_files
 from support.clusters import routed
 from support.clusters.fakes import parameters, run
@@ -422,7 +423,7 @@ def test_a_drain_of_the_only_known_host_moves_a_forgotten_one_first():
         assert member not in cluster.hosts("tax")
 
 
-def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(monkeypatch):
+def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(monkeypatch, tmp_path):
     with routed_cluster(5, {"cart": 2}) as cluster:
         forgotten = cluster.hosts("cart")[-1]
         cluster.lose_routes()
@@ -437,10 +438,13 @@ def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(mon
         monkeypatch.setattr(owner, "follow_drain", get_stuck)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
+            writing.folder = str(tmp_path)
             guard = owner.owner_of(writing)
             assert not guard.empty(forgotten)
             cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
             assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
+            (warning,) = StepLog(writing.folder).warnings(since=0)
+            assert "too many instances of cart" in warning and "raised to 4" in warning
 
 
 @pytest.mark.parametrize(
