@@ -8,5 +8,5 @@ bugfixes:
   - keeper - the copy ``NAME-former``, which serves during a deployment, is no longer saved.
   - keeper - a new member no longer saves the counts that an interrupted growth has lowered.
   - >-
-    monitoring - ``AetherStateNotSaved`` no longer fires for the keeper of a member that is down,
-    and ``AetherNoMargin`` does not begin to fire while a playbook holds the lock.
+    monitoring - ``AetherStateNotSaved`` no longer fires for the keeper of a member that is down
+    or is being replaced, and ``AetherNoMargin`` does not begin to fire while a playbook holds the lock.

@@ -91,7 +91,8 @@ QUESTIONS = (
         "for 90 to 100 s after a restart. In the quiet minutes, no message may be lost.\n"
         "The autoscaler must then lower a control slice,\n"
         "whose `minAvailable` allows that, and no other. A removal that is killed has no limit\n"
-        "for requests and messages. Most misses follow\n"
+        "for requests and messages. A removal also misses if a step has to lower a count again,\n"
+        "even where an extra instance for a route has raised it. Most other misses follow\n"
         "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.",
     ),
     Question(

@@ -344,12 +344,13 @@ def test_replacement_raises_only_the_alerts_of_the_dead_member(check, polls_befo
     no_keeper = {'aether_keeper_up node="n3"': 0}
     polls.add(polls_before, silent=["n3"], cluster=no_keeper)
     polls.add(12, silent=["n3"], cluster={**no_keeper, "aether_cluster_locked": 1})
-    polls.add(6, cluster={**no_keeper, "aether_cluster_locked": 1})
+    polls.add(30, cluster={**no_keeper, "aether_cluster_locked": 1})  # the others restart
     polls.add(2, **KEEPER_UP)
     check(polls, ["AetherMemberDown", *also], ended=True)
 
 
-def test_silent_keeper_of_a_running_member_is_reported(check):
+@pytest.mark.parametrize("locked", [0, 1])
+def test_silent_keeper_of_a_running_member_is_reported(check, locked):
     polls = Polls()
-    polls.add(23, n3={"aether_keeper_up": 0})
+    polls.add(23, n3={"aether_keeper_up": 0}, cluster={"aether_cluster_locked": locked})
     check(polls, ["AetherStateNotSaved"])
