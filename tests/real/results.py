@@ -108,7 +108,9 @@ QUESTIONS = (
         "With a real Prometheus, and a fifth of the usual window. After ten minutes of\n"
         "traffic, rates must be within 10 % of the client's, latency within 20 %, and CPU within\n"
         "5 points of the cgroup's count. An overload and a failing application must raise their\n"
-        "alerts within 3 minutes, and a graceful restart none. `capacity` must end the overload.",
+        "alerts within 3 minutes, and a graceful restart none. `capacity` must end the overload.\n"
+        "A replacement begins when AetherMemberDown fires, and may raise no other alert, except\n"
+        "those of load. There, AetherStateNotSaved waits 90 s instead of five minutes.",
     ),
     Question(
         "Does the scaling runbook keep the application up?",
@@ -137,7 +139,9 @@ QUESTIONS = (
         "Does a cluster survive power cuts and lost hosts?",
         "power|`recover`",
         "Requests fail from the loss of the majority until the state is restored, so failed\n"
-        "requests and lost messages have no limit there. The client continues for a few seconds.",
+        "requests and lost messages have no limit there. The client continues for a few seconds.\n"
+        "For *no traffic before the slices run*, `/ready` of each member is asked twice a second,\n"
+        "and must fail until each slice has an active instance.",
     ),
     Question(
         "Does every message arrive?",
