@@ -27,8 +27,8 @@ from ....operations.session import Session
 from ..instances.applying import keep_from_removal, send_blueprint
 from ..instances.missing_instances import before_deletion
 from ..instances.owner import owner_of
-from ..instances.races import RaceWatch, StartAnew, TryAgain
 from ..instances.route_plan import Move
+from .races import RaceWatch, StartAnew, TryAgain
 
 
 class Executor(executor.Executor):

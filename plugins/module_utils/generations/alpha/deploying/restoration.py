@@ -22,7 +22,7 @@ from ....saving.state import State
 from ..instances.applying import keep_from_removal
 from ..instances.minimums import minimums_for
 from ..instances.owner import owner_of
-from ..instances.races import MOST_TRIES, Races
+from .races import MOST_TRIES, Races
 
 
 class Restoration:

@@ -54,8 +54,9 @@ def unheld_counts(session: Session, counts: Mapping[str, int]) -> list[Finding]:
         try:
             _file_to_hold(session, document, minimums)
         except AetherError as error:
-            code = "unknown_minimum" if error.data.get("needs_file") else "slice_instances"
-            unheld.append(Finding(code, f"{sentence} {error.message}"))
+            why = f"{sentence} {error.message}"
+            needs_file = error.data.get("needs_file")
+            unheld.append(Finding("unknown_minimum" if needs_file else "slice_instances", why))
         else:
             unheld.append(Finding("unheld_count", f"{sentence} Its minimum is lower."))
     return unheld

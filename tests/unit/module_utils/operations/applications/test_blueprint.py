@@ -23,7 +23,7 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import races
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import races
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import runbook_program
 from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client

@@ -19,6 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     executor as april,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import (
+    races,
     restoration,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
@@ -26,7 +27,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     owner,
-    races,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (

@@ -22,7 +22,7 @@ from ....operations.applications import follow
 from ....operations.applications.messages import continued
 from ....operations.applications.new_events import NewEvents
 from ....operations.session import Session
-from .route_tables import names
+from ..instances.route_tables import names
 
 MOST_TRIES = 5  # how often a blueprint is applied
 # The same, while the version that it has replaced is gone. Such a try starts only what is missing,
