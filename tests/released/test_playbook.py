@@ -14,10 +14,11 @@ from pathlib import Path
 
 import pytest
 import yaml
-from support.plays.released_playbook import FORMER_ORDER, HERE, ROOT, cluster_in, results
+from support.plays.released_playbook import FORMER_ORDER, ROOT, cluster_in, results
 
 pytestmark = pytest.mark.processes
 
+HERE = ROOT / "tests" / "released"
 # Keys that are data: ids of nodes, names of artifacts and files.
 DATA = re.compile(r"^n\d$|[.:/]")
 

@@ -18,8 +18,7 @@ from simnode.testing import SimCluster, with_application
 
 from support.files.example_files import make_files
 
-HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = Path(__file__).resolve().parents[3]
 KEY = "key-of-the-operator-4711"
 # Where the nodes look for JARs in a cluster that release 0.3.2 has formed, and in a later one.
 FORMER_ORDER, NEW_ORDER = '"builtin", "local"', '"local", "builtin"'
