@@ -14,6 +14,9 @@ bugfixes:
     A count that is lowered for drains goes into its blueprint at once, so it stays lowered when the
     leader changes.
   - >-
+    remove_node - moves the instances of a leaving member whose routes the others have forgotten.
+    It started extra instances instead, and a later step had to lower those counts again.
+  - >-
     If Aether rejects a blueprint that sets a minimum, the message and the last lines give its reason.
   - >-
     The last lines name each gap in the routes that a step has announced, with its time.

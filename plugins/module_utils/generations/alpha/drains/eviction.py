@@ -29,6 +29,7 @@ from ....operations.session import Session
 from ..instances.applying import align_blueprints
 from ..instances.moves import INSTANCE_TIMEOUT, PATIENCE, without_room
 from ..instances.owner import Leeway, owner_of
+from ..order.leaving import dialled_by
 from .busy_slices import BusySlices, are_replaced
 from .room import make_room
 
@@ -52,8 +53,8 @@ class Eviction:
         self.owner = owner_of(session)
         self.moves = self.owner.moves
         self.moves.asked_last = node
-        leaving = set(session.members).difference(staying) if staying else ()  # see leaving.py
-        self.leeway = Leeway(node, spared=leaving, predicts_unloads=True)
+        spared = dialled_by(staying, leaving=set(session.members).difference(staying))
+        self.leeway = Leeway(node, spared=spared, predicts_unloads=True)
         self._staying = len(staying)
         self._waited_for_entries = 0.0  # seconds; all attempts of the step share one limit
 

@@ -6,6 +6,10 @@
 
 A safe unload can need a free member. At the last step there is none, so that step could only stop
 its member with the instances on it.
+
+The unloads make the route tables forget members. A step moves the instances of such a member when
+it needs them, but it may not drain most of those that leave (leaving.py). It would have to start an
+extra instance, and the next step would lower that count again. So those members are drained here.
 """
 
 from __future__ import annotations
@@ -19,6 +23,7 @@ from ....cluster.extra_instances import wanted_counts
 from ....cluster.serving_capacity import Room
 from ....operations.session import Session
 from ..instances.owner import Leeway, owner_of
+from ..order.leaving import dialled_by
 from . import drain
 from .room import make_room
 
@@ -46,6 +51,8 @@ def make_room_for_removal(session: Session, room: Room) -> set[str]:
     note = partial(owner.debts.note, noted_for)
     try:
         make_room(owner, counts, partial(note, afterwards=afterwards), leeway)
+        if room.is_required:  # all members run, so the new plan can afford another restart
+            owner.announce_instances_on(dialled_by(staying, room.leaving), MOVES_WITHIN)
     except (AetherError, EndpointTrouble) as error:
         reason = f"No room could be made for the drains. {error}"
         kind = error.kind if isinstance(error, AetherError) else "no_member_answers"

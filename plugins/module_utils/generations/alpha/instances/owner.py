@@ -180,6 +180,10 @@ class Owner:
         """Unload those instances that can go without any other move."""
         self._follow(lambda planner: planner.unloading(counts), leeway=leeway)
 
+    def announce_instances_on(self, members: Collection[str], seconds: float) -> None:
+        """Drain these members if a slice is known on one host only, and they run all the rest."""
+        self._follow(lambda planner: planner.announcing_on(members), leeway=Leeway(seconds=seconds))
+
     def outlast_repeated_writes(self, moves: Iterable[Move]) -> bool:
         """Wait until no repeated start or unload can undo these moves. True if that took time.
 

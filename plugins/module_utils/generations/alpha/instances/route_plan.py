@@ -148,6 +148,13 @@ class RoutePlanner:
         in_the_way = set().union(*map(self.exposed_by_drain, members))
         return self.draining([*members, *self._forgotten_hosts(in_the_way)])
 
+    def announcing_on(self, members: Collection[str]) -> Move | None:
+        """As ``announcing``, for the slices at risk whose forgotten hosts are all among these."""
+        at_risk = self.routing.at_risk()
+        return self.announcing(
+            [a for a in at_risk if self.routing.forgotten_hosts(a).issubset(members)]
+        )
+
     def clearing(self) -> Move | None:
         """Drain a member where the leader counts an instance that does not run.
 

@@ -69,6 +69,14 @@ def found_by_address(look: Look) -> set[str]:
     }
 
 
+def dialled_by(staying: Collection[str], leaving: Collection[str]) -> set[str]:
+    """Find the members that need their address until they stop. Do not drain those in a step.
+
+    One whose id is lower than all that stay dials these by itself. That is usually the leader.
+    """
+    return {node for node in leaving if any(other < node for other in staying)}
+
+
 def connected_steps(cluster: Situation, change: Change, leader: str) -> list[Step] | None:
     """Find a safe order in which no member that leaves is cut off. None if there is none.
 

@@ -98,6 +98,24 @@ def test_the_counts_fall_before_the_first_step_as_the_plan_says(five, leaving):
     plays.assert_whole(3)
 
 
+@pytest.mark.parametrize(
+    ("leaving", "names"),
+    [
+        ("n5,n1", ("cart", "mail", "tax", "pay")),
+        pytest.param("n5,n1", ("cart", "mail", "news", "stock"), marks=slow),
+        pytest.param("n5,n1", ("cart", "mail", "a", "b"), marks=slow),
+        pytest.param("n5,n4", ("cart", "mail", "tax", "pay"), marks=slow),
+    ],
+)
+def test_no_count_rises_again_for_a_route_on_a_leaving_member(five, leaving, names):
+    """The names decide where the leader unloads, and so which members the tables forget."""
+    plays = five(names=names, forgets_scaling=True)
+    plays.run(f"pragmatica.aether.remove_node -e aether_remove={leaving}")
+    assert set().union(*plays.seen) == {2}
+    assert plays.undrained == []
+    plays.assert_whole(3)
+
+
 @slow
 def test_without_the_variable_the_previous_counts_come_back(five):
     plays = five(instances=3)
