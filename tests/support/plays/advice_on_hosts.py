@@ -86,14 +86,37 @@ def urgent_start_without_keepers(lab):
     yield "The short sync interval"
 
 
+@case("lost_state")
+def only_one_copy(lab):
+    start_beside_one_copy(lab)
+    yield "The cluster does not have the saved state"
+
+
+@case("unwanted_state")
+def copy_to_give_up(lab):
+    start_beside_one_copy(lab)
+    yield "If you do not want it back"
+
+
+@case("tls_changed")
+def tls_turned_on(lab):
+    lab.variables.update(aether_yes=True, aether_state_allow=["blueprint", "nothing"])
+    lab.speak("a-secret-of-this-cluster-4711")
+    for host in THREE:
+        lab.switch(host, tls_forms=True)
+    yield "The members run without TLS"
+
+
 @case("not_ours")
 def installed_by_hand(lab):
+    """From here on the inventory has no JAR, so no later case can install a host."""
     import by_hand
     from lab import slice_jar
 
     for host in THREE:
         lab.pool.exec(host, "systemctl", "disable", "--now", "aether-keeper", check=False)
     lab.empty()
+    lab.speak("")
     for host in THREE:
         by_hand.install(lab, host, THREE, {"a/b/1/b-1.jar": slice_jar()})
     by_hand.start(lab, THREE)
@@ -112,33 +135,14 @@ def full_restart_half_done(lab):
     del lab.variables["aether_restore"]
 
 
-@case("lost_state")
-def only_one_copy(lab):
-    start_beside_one_copy(lab)
-    yield "The cluster does not have the saved state"
-
-
-@case("unwanted_state")
-def copy_to_give_up(lab):
-    start_beside_one_copy(lab)
-    yield "If you do not want it back"
-
-
-@case("tls_changed")
-def tls_turned_on(lab):
-    """It comes last, because the cluster keeps its TLS."""
-    lab.variables.update(aether_yes=True, aether_state_allow=["blueprint", "nothing"])
-    lab.speak("a-secret-of-this-cluster-4711")
-    for host in THREE:
-        lab.switch(host, tls_forms=True)
-    yield "The members run without TLS"
-
-
 def start_beside_one_copy(lab):
+    lab.variables["aether_yes"] = True
+    lab.wait(lambda: lab.has_saved("cpu.usage", "n3"), "the keeper to save")
     lab.pool.exec("n3", "systemctl", "stop", "aether")
     lab.reinstall("n1")
     lab.reinstall("n2")
-    lab.play("site", THREE, ok=False)
+    started = lab.play("site", THREE, ok=False)
+    assert "[lost_state]" in started.text, started.tail()
 
 
 def report(lab, host):
