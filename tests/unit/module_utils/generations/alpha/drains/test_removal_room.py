@@ -101,10 +101,10 @@ def test_the_counts_fall_before_the_first_step_as_the_plan_says(five, leaving):
 @pytest.mark.parametrize(
     ("leaving", "names"),
     [
-        ("n5,n1", ("cart", "mail", "tax", "pay")),
+        ("n5,n1", ("cart", "mail", "tax", "pay")),  # a step drains n1
+        ("n5,n4", ("cart", "mail", "tax", "pay")),  # needs a drain before the first step
         pytest.param("n5,n1", ("cart", "mail", "news", "stock"), marks=slow),
         pytest.param("n5,n1", ("cart", "mail", "a", "b"), marks=slow),
-        pytest.param("n5,n4", ("cart", "mail", "tax", "pay"), marks=slow),
     ],
 )
 def test_no_count_rises_again_for_a_route_on_a_leaving_member(five, leaving, names):
