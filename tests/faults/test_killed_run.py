@@ -11,6 +11,12 @@ import time
 from lab import ROOT, Lab
 
 THREE = ["n1", "n2", "n3"]
+COUNTS_FOR = 90  # seconds for which a lock counts without a heartbeat
+
+
+def seconds_without_heartbeat(lab, host):
+    touched = lab.pool.exec(host, "date", "--reference=/run/aether.lock", "+%s.%N").stdout
+    return time.time() - float(touched)
 
 
 def test_a_hung_node_is_restarted_only_after_the_run_has_died(tmp_path):
@@ -31,11 +37,17 @@ def test_a_hung_node_is_restarted_only_after_the_run_has_died(tmp_path):
         try:
             lab.wait(inside.exists, "the lock")
             lab.pool.exec("n3", "systemctl", "kill", "--signal=STOP", "aether")
-            time.sleep(130)  # longer than a lock counts without a heartbeat
+            time.sleep(COUNTS_FOR + 40)
             assert lab.started("n3") == start and run.poll() is None
         finally:
             run.kill()
             run.wait()
         lab.wait(lambda: lab.started("n3") != start, "the keeper to restart n3", 150)
+        # Each host has a heartbeat of its own, so the others may have got one more than n3.
+        lab.wait(
+            lambda: min(seconds_without_heartbeat(lab, host) for host in THREE) > COUNTS_FOR,
+            "the last heartbeat to expire",
+            30,
+        )
         status = lab.play("status", THREE)
         assert "A run has died, or no longer reaches n1, n2, n3" in status.text, status.tail()

@@ -143,7 +143,7 @@ def test_the_traffic_returns_from_a_target_that_turns_bad(pair):
 @pytest.mark.parametrize(
     "line",
     [
-        "g1 runs.",
+        "g1 is started",
         "TASK [Restore the state and wait",
         "TASK [Compare the source",
         "TASK [Wait until the load balancer uses",
