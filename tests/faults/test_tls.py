@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import secrets
 import tempfile
 import threading
 from datetime import datetime, timedelta, timezone
@@ -20,7 +21,10 @@ from lab import PASSPHRASE, Lab
 from support.files.vaulted import VAULT_WORDS, vaulted
 
 THREE, FOUR = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4"]
-SECRET, ANOTHER = "sesame-of-the-cluster-4711", "sesame-of-another-one-4712"
+# Folders that the whole machine shares are searched for the secrets. This ending keeps a log of
+# another run, or a clone of these tests, from counting as a leak.
+OF_THIS_RUN = secrets.token_hex(4)
+SECRET, ANOTHER = f"sesame-of-the-cluster-{OF_THIS_RUN}", "sesame-of-another-one-4712"
 
 
 @pytest.fixture(scope="module")
@@ -146,8 +150,12 @@ def nowhere(lab, folder, passing, outputs, words, at_home):
 @pytest.mark.fault("known beforehand", "the API key may not do what will be needed", play=1)
 def test_no_secret_is_left_anywhere(lab, left, monkeypatch):
     """Everything that a run prints, logs, caches or leaves in a folder, at its most talkative; an encrypted file has them, and the hosts' files for root."""
-    keys = [{"key": "key-that-may-all-4711", "name": "ops", "role": "ADMIN"}, {"key": "key-that-may-read-4712", "name": "reader"}]
-    environment = {"SHOP_PASSWORD": "password-of-the-shop-4711"}
+    keys = [
+        {"key": f"key-that-may-all-{OF_THIS_RUN}", "name": "ops", "role": "ADMIN"},
+        {"key": f"key-that-may-read-{OF_THIS_RUN}", "name": "reader"},
+    ]
+    password = f"password-of-the-shop-{OF_THIS_RUN}"
+    environment = {"SHOP_PASSWORD": password}
     words = [SECRET, *(entry["key"] for entry in keys), *environment.values()]
     arguments, temporary = talkative(lab, left, monkeypatch, vault_keys=keys, vault_environment=environment)
     variables = {"aether_api_keys": "{{ vault_keys }}", "aether_extra_env": "{{ vault_environment }}"}
@@ -158,7 +166,7 @@ def test_no_secret_is_left_anywhere(lab, left, monkeypatch):
     assert "The API key does not have the role OPERATOR" in failed.text and failed.changed == 0
     for host in FOUR:
         assert lab.pool.exec(host, "stat", "-c", "%a %U", "/etc/aether/aether.env").stdout.strip() == "600 root"
-        assert 'SHOP_PASSWORD="password-of-the-shop-4711"' in lab.pool.exec(host, "cat", "/etc/aether/aether.env").stdout.splitlines()
+        assert f'SHOP_PASSWORD="{password}"' in lab.pool.exec(host, "cat", "/etc/aether/aether.env").stdout.splitlines()
     nowhere(lab, left, passing, [result.output, failed.output], words, ["/etc/aether/secrets.env", "/etc/aether/aether.env"])
 
 

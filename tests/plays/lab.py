@@ -13,6 +13,7 @@ import io
 import json
 import os
 import re
+import secrets
 import shutil
 import signal
 import ssl
@@ -41,7 +42,8 @@ BLUEPRINT = (ROOT / "tests" / "sandbox" / "blueprint.toml").read_text(encoding="
 SLICES = tomllib.loads(BLUEPRINT)["slices"]
 SWITCHES = "/etc/aether-sim.json"
 KEPT = "/root/kept-%s.tar"  # and who the members were
-PASSPHRASE = "words-for-the-authority-4711"  # of the key of a private authority
+# Of the key of a private authority. It is new in each run, because a test searches /var/tmp for it.
+PASSPHRASE = f"words-for-the-authority-{secrets.token_hex(4)}"
 FILES = ("/etc/aether", "/etc/systemd/system/aether.service", "/opt/aether", "/var/lib/aether")
 USERS = ("/etc/passwd", "/etc/shadow", "/etc/group", "/etc/gshadow")
 WIPE = """
