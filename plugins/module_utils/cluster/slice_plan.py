@@ -48,6 +48,7 @@ class Policy:
     accepts_minimum: bool = False
     # Also store a file that has nothing but slices, so a saved state knows that nothing is missing.
     keep_file: bool = False
+    ruled: frozenset[str] = frozenset()  # slices whose count the inventory gives, and wants held
     cli: str = "aether-cli"
 
 

@@ -105,7 +105,7 @@ def with_ruled_counts(
     ]
     minimums = ruled.counts if session.dialect.FLOOR.holds_counts else {}
     if minimums:  # only the file tells these from the user's
-        policy = replace(policy, keep_file=True)
+        policy = replace(policy, keep_file=True, ruled=frozenset(minimums))
     return _rewritten(blueprint, ruled.counts, minimums), policy, remarks
 
 

@@ -122,6 +122,9 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
     if plan.current is None:
         return False
     noted = noted_file(session, plan.current) or Blueprint("", ())
+    unheld = {entry.artifact for entry in blueprint.slices if entry.minimum < entry.instances}
+    if not noted.slices and unheld & plan.policy.ruled:
+        return True  # without the file, status cannot tell that this minimum is the user's
     had_default = {entry.artifact for entry in noted.slices if entry.default_minimum}
     if any(s.artifact in had_default and not s.default_minimum for s in blueprint.slices):
         return True  # the same minimum is the user's from now on

@@ -96,6 +96,30 @@ def test_site_names_a_blueprint_whose_minimum_may_be_the_users(april):
     assert "Run the playbook deploy" in result["warnings"][0]
 
 
+@pytest.mark.parametrize("module", ["deploy", "blueprint"])
+def test_the_users_file_ends_that_warning_although_it_runs_already(april, module):
+    april.counts = {"slice_instances": {"org.example:cart": 2}}
+    april.file.write_text(routed.blueprint("shop", cart=2))
+    instances = april.cluster.nodes["n1"].store.items("instance/")
+
+    def give_the_file():
+        if module == "deploy":
+            return april.deploy(april.file)
+        return april.task(blueprint, src=str(april.file), **april.counts)
+
+    assert april.task(counts, **april.counts)["warnings"]
+    assert give_the_file()["changed"]
+    assert not april.task(counts, **april.counts).get("warnings")
+    assert not give_the_file()["changed"]
+    assert numbers(april) == (2, 1)
+    assert april.cluster.nodes["n1"].store.items("instance/") == instances
+
+
+def test_a_file_that_runs_already_changes_nothing_without_the_variable(april):
+    april.file.write_text(routed.blueprint("shop", cart=2))
+    assert not april.deploy(april.file)["changed"]
+
+
 @both_files
 def test_the_minimum_gives_way_also_without_the_variable(april, text):
     deploy(april, "80%", text)
