@@ -625,20 +625,35 @@ def interrupted_drain(april):
     yield
 
 
-@case("fewer_instances")
+def write_without_a_minimum(april):
+    april.file.write_text(blueprint("shop", cart=2).replace("minAvailable = 1\n", ""))
+
+
+def deploy_with_the_collection(april):
+    """The minimum differs from that of the first deployment, so the cluster keeps this file."""
+    april.file.write_text(blueprint("shop", cart=2).replace("minAvailable = 1", "minAvailable = 2"))
+    april.deploy(april.file)
+
+
 @case("fewer_instances", Rc4, size=5)
 def inventory_wants_more(plays):
     plays.counts = {"slice_instances": "100%"}
     yield
 
 
+@case("fewer_instances")
+def inventory_wants_more_than_the_file(april):
+    deploy_with_the_collection(april)
+    yield from inventory_wants_more(april)
+
+
 @case("unheld_count")
 def scaled_down_and_up_without_the_inventory(april):
     april.counts = {"slice_instances": "80%"}
-    april.file.write_text(april.file.read_text().replace("minAvailable = 1\n", ""))
+    write_without_a_minimum(april)
     april.deploy(april.file)
     for count in (2, 3):
-        april.task(blueprint, artifact=CART, instances=count, allow_lost_routes=True)
+        april.scale_slices(CART, count)
     yield
 
 
@@ -646,10 +661,19 @@ def scaled_down_and_up_without_the_inventory(april):
 def deployed_without_the_collection(april):
     april.counts = {"slice_instances": "80%"}
     yield
+    april.file.write_text(blueprint("shop", cart=2))
+
+
+@case("unknown_minimum")
+def deployed_without_the_collection_and_a_minimum(april):
+    april.counts = {"slice_instances": {"org.example:cart": 2}}
+    yield
+    write_without_a_minimum(april)
 
 
 @case("slice_instances")
 def misspelled_slice(april):
+    deploy_with_the_collection(april)
     april.counts = {"slice_instances": {"org.example:card": 2}}
     yield
     april.counts = {"slice_instances": {"org.example:cart": 2}}
