@@ -35,7 +35,9 @@ def test_site(lab):
     lab.wait(lambda: all(keeps(lab, host) for host in THREE), "the keepers to run", 20)
 
 
-@pytest.mark.fault("known beforehand", "the inventory names no JAR, and new hosts have none")
+@pytest.mark.fault(
+    "known beforehand", "the inventory names no JAR, and new hosts have none", play=-1
+)
 def test_new_hosts_without_a_release(lab):
     if not lab.runs("n1"):  # another process has run test_site
         lab.form(THREE)
