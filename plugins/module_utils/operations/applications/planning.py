@@ -65,9 +65,13 @@ def plan_blueprint(
 ) -> SlicePlan:
     """``documents``: the blueprints in the cluster."""
     plan = compare_blueprint(session, blueprint, policy, documents)
-    if plan.wanted and not plan.changes and _has_other_settings(session, plan, blueprint):
+    if plan.wanted and not plan.changes:
         differences = {plan.id: f"{plan.id}: other settings than slices"}
-        plan = replace(plan, step="apply", differences=differences)
+        again = replace(plan, step="apply", differences=differences)
+        if _has_other_settings(session, plan, blueprint) or _can_store_missing_file(
+            session, again, blueprint
+        ):
+            plan = again
     plan = _if_writable(session, plan)
     return _validated(session, plan, blueprint) if plan.applies else plan
 
@@ -122,9 +126,6 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
     if plan.current is None:
         return False
     noted = noted_file(session, plan.current) or Blueprint("", ())
-    unheld = {entry.artifact for entry in blueprint.slices if entry.minimum < entry.instances}
-    if not noted.slices and unheld & plan.policy.ruled:
-        return True  # without the file, status cannot tell that this minimum is the user's
     had_default = {entry.artifact for entry in noted.slices if entry.default_minimum}
     if any(s.artifact in had_default and not s.default_minimum for s in blueprint.slices):
         return True  # the same minimum is the user's from now on
@@ -134,6 +135,17 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
         return True  # only this file tells whose they are
     kept = noted if noted.counts == plan.current.slices else Blueprint("", ())
     return kept.text != blueprint.text and (kept.more or blueprint.more)
+
+
+def _can_store_missing_file(session: Session, plan: SlicePlan, blueprint: Blueprint) -> bool:
+    """Without the file, status cannot tell that a minimum below the count is the user's.
+
+    All slices run as wanted, so this alone is no reason to refuse.
+    """
+    unheld = {entry.artifact for entry in blueprint.slices if entry.minimum < entry.instances}
+    if plan.current is None or not unheld & plan.policy.ruled:
+        return False
+    return not noted_file(session, plan.current) and not _if_writable(session, plan).refusals
 
 
 def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:

@@ -32,6 +32,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
 )
 from support.clusters import routed
 from support.clusters.fakes import run
+from support.plays.readme_plays import ClusterWithKeys
 from support.plays.simulated_plays import CART, April
 
 ID = "org.example:shop:1.0.0"
@@ -113,6 +114,18 @@ def test_the_users_file_ends_that_warning_although_it_runs_already(april, module
     assert not give_the_file()["changed"]
     assert numbers(april) == (2, 1)
     assert april.cluster.nodes["n1"].store.items("instance/") == instances
+
+
+@pytest.mark.parametrize(("role", "is_stored"), [("OPERATOR", True), ("VIEWER", False)])
+def test_no_key_is_refused_for_a_file_that_runs_already(tmp_path, monkeypatch, role, is_stored):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    monkeypatch.setattr(April, "CLUSTER", ClusterWithKeys)
+    keys = {"key-of-the-admin": "ADMIN", "key-of-the-user": role}
+    with closing(April(tmp_path, monkeypatch, api_keys=keys)) as april:
+        april.given["api_key"] = "key-of-the-user"
+        result = deploy(april, {"org.example:cart": 2}, routed.blueprint("shop", cart=2))
+        assert result["changed"] == is_stored
+        assert not april.deploy(april.file)["changed"]
 
 
 def test_a_file_that_runs_already_changes_nothing_without_the_variable(april):
