@@ -574,7 +574,7 @@ options:  # of modules; in brackets the values that an option may have
     state: [restarted, started, stopped]
   aether_service.files:
     any:
-      [archive, content, directory, force, group, mode, owner, path, random_variable,
+      [archive, content, directory, exclusive, force, group, mode, owner, path, random_variable,
        secret_content, shared]
   aether_service.identity:
     any: [node_id, peers]
@@ -663,11 +663,11 @@ results:
     [active, boot_id, changed_since_start, command, configured_ports, crashes, credentials,
      default_group, digests, drains, drop_ins, enabled, fenced, foreign, full_restart, group_exists,
      hangs, has_drains, has_secrets, has_states, interrupted_run, jar_releases, java, java_version,
-     keeper_collection, last_id, left_behind, machine, maintained_at, makes_group, marker, node_id,
-     obstacles, other_nodes, paths, peers, permissions, python, release, releases, reload_needed,
-     removable, repositories, restart_since, restarted_for, running_jar, saved_states,
-     secret_digest, setting_digests, shared_folders, slice_jars, stale_lock, standby, state_reports,
-     unfinished_step, unit_digests, user_exists]
+     keeper_collection, keeper_disabled, last_id, left_behind, machine, maintained_at, makes_group,
+     marker, masked, node_id, obstacles, other_nodes, paths, peers, permissions, python, release,
+     releases, reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
+     saved_states, secret_digest, setting_digests, shared_folders, slice_jars, stale_lock, standby,
+     state_reports, unfinished_step, unit_digests, user_exists]
   aether_info:
     [actions, answer, api, application, attention, cluster, complete, document, endpoints, failure,
      has_minimum, imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum,
