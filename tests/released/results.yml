@@ -6,9 +6,13 @@
 Look at the cluster:
   actions: &id001 []
   api: str
+  application: &id003
+    working: []
+    failing: {}
+    not_checked: {}
   attention: *id001
   changed: bool
-  cluster: &id003
+  cluster: &id004
     leader: str
     ids: [str]
     members:
@@ -60,14 +64,14 @@ Look at the cluster:
   endpoints: &id002 [str]
   has_minimum: bool
   imbalance: *id001
-  keepers: &id004 {}
-  lists: &id005
+  keepers: &id005 {}
+  lists: &id006
     '*': [str]
   majority: bool
   msg: str
-  node_ids: &id006 {'*': str}
+  node_ids: &id007 {'*': str}
   not_activated: *id001
-  quorum: &id007
+  quorum: &id008
     needed: int
     have: int
     can_lose: int
@@ -81,7 +85,7 @@ Look at the cluster:
       blocks: []
   release: str
   removed_blueprints: *id001
-  routes: &id008
+  routes: &id009
     lost: []
     at_risk: []
     lost_messages: []
@@ -89,12 +93,12 @@ Look at the cluster:
     extra_instances: []
   settled: bool
   slice_table: *id002
-  slices: &id009
+  slices: &id010
     '*': []
   table: *id002
   troubles: *id001
   unsettled: *id001
-  waited: &id010 {seconds: float, polls: int}
+  waited: &id011 {seconds: float, polls: int}
 Show the cluster:
   changed: bool
   msg: *id002
@@ -102,9 +106,10 @@ Find busy nodes:
   actions: *id001
   answer: *id001
   api: str
+  application: *id003
   attention: *id001
   changed: bool
-  cluster: *id003
+  cluster: *id004
   complete: bool
   document:
     api: str
@@ -135,33 +140,34 @@ Find busy nodes:
     slices: []
     voters: [str]
     metrics:
-    - {node: str, cpu: float, heap: float, heap_max: float, heap_used: float}
+    - {node: str, cpu: float, heap: float, heap_max: float, heap_used: float, requests: float, latency: null}
   endpoints: *id002
   has_minimum: bool
   imbalance: *id001
-  keepers: *id004
-  lists: *id005
+  keepers: *id005
+  lists: *id006
   majority: bool
   msg: str
-  node_ids: *id006
+  node_ids: *id007
   not_activated: *id001
-  quorum: *id007
+  quorum: *id008
   release: str
   removed_blueprints: *id001
-  routes: *id008
+  routes: *id009
   settled: bool
   slice_table: *id002
-  slices: *id009
+  slices: *id010
   table: *id002
   troubles: *id001
   unsettled: *id001
-  waited: *id010
+  waited: *id011
 Wait until the cluster is complete and has no alerts:
   actions: *id001
   api: str
+  application: *id003
   attention: *id001
   changed: bool
-  cluster: *id003
+  cluster: *id004
   complete: bool
   document:
     api: str
@@ -197,52 +203,52 @@ Wait until the cluster is complete and has no alerts:
   endpoints: *id002
   has_minimum: bool
   imbalance: *id001
-  keepers: *id004
-  lists: *id005
+  keepers: *id005
+  lists: *id006
   majority: bool
   msg: str
-  node_ids: *id006
+  node_ids: *id007
   not_activated: *id001
-  quorum: *id007
+  quorum: *id008
   release: str
   removed_blueprints: *id001
-  routes: *id008
+  routes: *id009
   settled: bool
   slice_table: *id002
-  slices: *id009
+  slices: *id010
   table: *id002
   troubles: *id001
   unsettled: *id001
-  waited: *id010
+  waited: *id011
 Check that the cluster has a majority:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  lists: *id005
+  lists: *id006
   msg: str
-  quorum: *id007
+  quorum: *id008
   restart: *id001
   settled: bool
-  waited: *id010
+  waited: *id011
 Check that the cluster survives losing n2:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  lists: *id005
+  lists: *id006
   msg: str
-  quorum: *id007
+  quorum: *id008
   restart: *id001
   settled: bool
-  waited: *id010
+  waited: *id011
 Decide by the reason of a failure:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   failure:
     requirement: str
     without: [str]
@@ -255,7 +261,7 @@ Decide by the reason of a failure:
     restart: []
     kind: str
     kinds: [str]
-  lists: *id005
+  lists: *id006
   msg: str
   quorum:
     needed: int
@@ -270,24 +276,24 @@ Decide by the reason of a failure:
       sentence: str
       blocks: [str]
   restart: *id001
-  waited: *id010
+  waited: *id011
 Wait until every member is healthy:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  lists: *id005
+  lists: *id006
   msg: str
-  quorum: *id007
+  quorum: *id008
   restart: *id001
   settled: bool
-  waited: *id010
+  waited: *id011
 Wait until n3 is a member in sync:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   has_state: bool
   held_by: *id002
@@ -296,29 +302,29 @@ Wait until n3 is a member in sync:
   needs_restart: bool
   node: {id: str, state: str, healthy: bool, in_sync: bool, sound: bool, has_state: bool}
   only_host_of: *id001
-  quorum: *id007
+  quorum: *id008
   restart_reason: str
-  waited: *id010
+  waited: *id011
 Upload the JAR of a slice:
-  actions: &id011
+  actions: &id012
   - {method: str, path: str, node: str, why: str, sent: bool}
   api: str
   artifact: {artifact: str, sha1: str, size: int, deployed: bool}
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
   not_on_disks: str
-  quorum: *id007
-  waited: *id010
+  quorum: *id008
+  waited: *id011
 Release an application:
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: &id012
+  quorum: &id013
     needed: int
     have: int
     can_lose: int
@@ -340,7 +346,7 @@ Release an application:
     before: {requests: int, failed: int, median_ms: int, problem: str}
     meanwhile: {requests: int, failed: int, median_ms: int, problem: str}
     after: {requests: int, failed: int, median_ms: int, problem: null}
-  waited: *id010
+  waited: *id011
 Apply a blueprint from a file:
   actions: *id001
   api: str
@@ -351,19 +357,19 @@ Apply a blueprint from a file:
     changes: []
     state: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  instances: &id013
+  instances: &id014
     '*': {'*': str}
   msg: str
-  quorum: *id012
+  quorum: *id013
   remarks: *id001
   restart: str
   rolled_back: null
   true_after: null
-  waited: *id010
+  waited: *id011
 Apply a blueprint from data:
-  actions: *id011
+  actions: *id012
   api: str
   blueprint:
     id: str
@@ -372,18 +378,18 @@ Apply a blueprint from data:
     changes: [str]
     state: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  instances: *id013
+  instances: *id014
   msg: str
-  quorum: *id012
+  quorum: *id013
   remarks: *id001
   restart: str
   rolled_back: null
   true_after: float
-  waited: *id010
+  waited: *id011
 Scale one slice:
-  actions: *id011
+  actions: *id012
   api: str
   blueprint:
     slices:
@@ -391,52 +397,52 @@ Scale one slice:
     changes: [str]
     state: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  instances: *id013
+  instances: *id014
   msg: str
-  quorum: *id012
+  quorum: *id013
   remarks: *id001
   restart: str
   rolled_back: null
   true_after: float
-  waited: *id010
+  waited: *id011
 Only check a blueprint:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
+  quorum: *id013
   remarks: *id001
-  waited: *id010
+  waited: *id011
 Delete a blueprint and its slices:
-  actions: *id011
+  actions: *id012
   api: str
   blueprint:
     slices: []
     changes: [str]
     state: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
-  instances:
+  instances: &id019
     '*': {}
   msg: str
-  quorum: *id012
+  quorum: *id013
   remarks: *id001
   restart: str
   rolled_back: null
   true_after: float
-  waited: *id010
+  waited: *id011
 Drain n3 for maintenance:
   abandoned: *id001
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
-  drain: &id014
+  cluster: *id004
+  drain: &id015
     node: str
     state: str
     left: []
@@ -458,25 +464,25 @@ Drain n3 for maintenance:
       node: str
       sentence: str
       blocks: []
-  waited: *id010
+  waited: *id011
 Put n3 back on duty:
   abandoned: *id001
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
-  drain: *id014
+  cluster: *id004
+  drain: *id015
   endpoints: *id002
   intent: null
   msg: str
-  quorum: *id012
-  waited: *id010
+  quorum: *id013
+  waited: *id011
 Finish or undo interrupted drains:
   abandoned: *id001
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   drain:
     node: null
     state: null
@@ -487,81 +493,81 @@ Finish or undo interrupted drains:
   endpoints: *id002
   intent: null
   msg: str
-  quorum: *id012
-  waited: *id010
+  quorum: *id013
+  waited: *id011
 Change the greeting of a slice, and log more of the API:
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
-  settings: &id015
+  quorum: *id013
+  settings: &id016
     config: {'*': str}
     logging: {'*': str}
-  waited: *id010
+  waited: *id011
 List the settings of the cluster:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
-  settings: *id015
-  waited: *id010
+  quorum: *id013
+  settings: *id016
+  waited: *id011
 Remove both again:
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
+  quorum: *id013
   settings:
     config: {'*': str}
     logging: {}
-  waited: *id010
+  waited: *id011
 Repair the routes after another tool has scaled a slice down:
   actions: *id001
   changed: bool
   msg: str
 Warn at the heap usage that the runbook names:
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
-  threshold: &id016 {metric: str, warning: float, critical: float}
-  waited: *id010
+  quorum: *id013
+  threshold: &id017 {metric: str, warning: float, critical: float}
+  waited: *id011
 Warn earlier about busy processors:
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
-  threshold: *id016
-  waited: *id010
+  quorum: *id013
+  threshold: *id017
+  waited: *id011
 Remove a threshold:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
+  quorum: *id013
   threshold: {metric: str, warning: null, critical: null}
-  waited: *id010
+  waited: *id011
 Save the state:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   losses: *id001
   members: *id002
@@ -569,8 +575,8 @@ Save the state:
   msg: str
   others: *id001
   path: str
-  quorum: *id012
-  state: &id017
+  quorum: *id013
+  state: &id018
     blueprints:
     - id: str
       slices:
@@ -587,12 +593,12 @@ Save the state:
   table: *id002
   tied: *id001
   troubles: *id001
-  waited: *id010
+  waited: *id011
 Restore the state:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   downtime_seconds: null
   endpoints: *id002
   losses: *id001
@@ -600,42 +606,42 @@ Restore the state:
   msg: str
   others: *id001
   path: str
-  quorum: *id012
+  quorum: *id013
   restored: *id001
   saved: {summary: str, at: str}
-  state: *id017
+  state: *id018
   table: *id002
   tied: *id001
   troubles: *id001
-  waited: *id010
+  waited: *id011
 Compare the state of the members:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   losses: *id001
   members: *id002
   msg: str
   others: *id001
-  quorum: *id012
+  quorum: *id013
   saved: *id001
-  state: *id017
+  state: *id018
   table: *id002
   tied: *id001
   troubles: *id001
-  waited: *id010
+  waited: *id011
 Show the state:
   changed: bool
   msg: *id002
 Release what Maven has built, with migrations of the databases:
-  actions: *id011
+  actions: *id012
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
-  quorum: *id012
+  quorum: *id013
   release:
     version: str
     id: str
@@ -649,9 +655,9 @@ Release what Maven has built, with migrations of the databases:
   remarks: *id001
   requests:
     before: {requests: int, failed: int, median_ms: int, problem: null}
-    meanwhile: {requests: int, failed: int, median_ms: int, problem: null}
+    meanwhile: {requests: int, failed: int, median_ms: int, problem: str}
     after: {requests: int, failed: int, median_ms: int, problem: null}
-  waited: *id010
+  waited: *id011
 Measure the load:
   actions: *id001
   advice:
@@ -659,6 +665,8 @@ Measure the load:
     level: str
     now: int
     nodes: int
+    instances: {}
+    plays: []
     cpu: float
     carried:
     - {nodes: int, cpu: float}
@@ -667,16 +675,18 @@ Measure the load:
     sentence: str
   api: str
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   history: {history_mb: int, previous_mb: int, heap_mb: int, fits: bool, fitting_heap: str}
   members:
   - {node: str, cpu: float, heap: float, heap_max: int, requests: float, latency: float, latency_rise: float, trouble: str, down: bool, samples: int, missed: int,
-    machine: null, measured: bool}
+    machine: null, cores: float, measured: bool, host_cpu: null}
   msg: str
-  quorum: *id012
+  quorum: *id013
+  slices:
+  - {artifact: str, instances: int, requests: float, latency: null, latency_rise: null}
   table: *id002
-  waited: *id010
+  waited: *id011
 Show the advice:
   changed: bool
   msg: *id002
@@ -707,7 +717,7 @@ Return the lock:
   changed: bool
   expiring: *id001
   held: bool
-  holder: *id004
+  holder: *id005
   msg: str
 Look at every host:
   active: bool
@@ -715,10 +725,11 @@ Look at every host:
   changed: bool
   changed_since_start: *id001
   command: *id002
-  configured_ports: *id004
-  credentials: *id004
+  configured_ports: *id005
+  crashes: *id005
+  credentials: *id005
   default_group: str
-  digests: *id006
+  digests: *id007
   drains: *id001
   drop_ins: *id001
   enabled: bool
@@ -730,22 +741,25 @@ Look at every host:
   has_drains: bool
   has_secrets: bool
   has_states: bool
-  jar_releases: *id004
+  interrupted_run: *id005
+  jar_releases: *id005
   java: str
   java_version: int
   keeper_collection: str
+  keeper_disabled: bool
   last_id: str
   left_behind: *id001
-  machine: {cores: int, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null}
+  machine: {cores: int, cpu_limit: null, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null}
   maintained_at: str
   makes_group: bool
   marker: str
+  masked: *id001
   node_id: str
   obstacles: *id001
   other_nodes: *id001
-  paths: *id004
+  paths: *id005
   peers: *id001
-  permissions: *id006
+  permissions: *id007
   python: str
   release: str
   releases: *id001
@@ -755,14 +769,16 @@ Look at every host:
   restart_since: str
   restarted_for: str
   running_jar: str
-  saved_states: *id004
+  saved_states: *id005
   secret_digest: str
+  setting_digests: *id019
   shared_folders: *id001
-  slice_jars: *id004
-  stale_lock: *id004
+  slice_jars: *id005
+  stale_lock: *id005
   standby: {phase: str, other: str, blueprint: str}
+  state_reports: *id005
   unfinished_step: str
-  unit_digests: *id004
+  unit_digests: *id005
   user_exists: bool
 Plan a restart of every member:
   actions: *id001
@@ -774,6 +790,8 @@ Plan a restart of every member:
       level: str
       now: int
       nodes: int
+      instances: {}
+      plays: []
       cpu: float
       carried:
       - {nodes: int, cpu: float}
@@ -793,11 +811,15 @@ Plan a restart of every member:
       down: bool
       samples: int
       missed: int
-      machine: {cores: int, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null}
+      machine: {cores: int, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null, cpu_limit: null}
+      cores: float
       measured: bool
+      host_cpu: null
+    slices:
+    - {artifact: str, instances: int, requests: float, latency: null, latency_rise: null}
     table: [str]
   changed: bool
-  cluster: *id003
+  cluster: *id004
   endpoints: *id002
   msg: str
   plan:
@@ -811,6 +833,7 @@ Plan a restart of every member:
       reason: str
       earlier: []
       all_stopped: bool
+      has_short_list: bool
       number: int
       count: int
       play: int
@@ -818,6 +841,7 @@ Plan a restart of every member:
       new: bool
       drain: bool
       precedes_stop: bool
+      most_instances: int
       trial: float
       untried: str
       node_id: str
@@ -828,6 +852,10 @@ Plan a restart of every member:
       release_from: str
       running: [str]
       ran: [str]
+      skips_drain: bool
+      is_urgent: bool
+      precedes_urgent: bool
+      raised_counts: {}
       disk_lists: {}
       numbers:
         '*': [int]
@@ -837,11 +865,13 @@ Plan a restart of every member:
       seats: int
       next: str
       releases: {}
+    fallback: []
     members: [str]
     retired: []
     new: []
     everyone: [str]
     baseline: [str]
+    left_down: []
     ran: {'*': int}
     leader: str
     refusals: []
@@ -865,11 +895,15 @@ Plan a restart of every member:
     artifacts: {}
     generation: str
     remaining: []
+    previous_release: str
     copies_jars: bool
     moved: []
-  quorum: *id012
-  slices: *id005
-  waited: *id010
+    slice_instances: null
+    counts_first: {}
+    counts_last: {}
+  quorum: *id013
+  slices: *id006
+  waited: *id011
 Show the plan:
   changed: bool
   msg: *id002
@@ -878,11 +912,11 @@ Look at each host:
   apt: bool
   boot_id: str
   changed: bool
-  clock: &id018 {began: float, ended: float, sent: float, received: float}
+  clock: &id020 {began: float, ended: float, sent: float, received: float}
   cores: int
   disks:
   - {path: str, free_mb: int, jar: bool}
-  jar_releases: *id004
+  jar_releases: *id005
   java: str
   java_version: int
   keeper_without_httpx: str
@@ -947,13 +981,13 @@ Check that the node runs with its configuration:
   findings: *id001
   msg: str
   node: {id: str}
-  waited: *id010
+  waited: *id011
 Collect journal, configuration and measurements:
   changed: bool
-  clock: *id018
+  clock: *id020
   disks:
   - {path: str, size_mb: int, free_mb: int, inodes: bool}
-  files: *id006
+  files: *id007
   findings: *id001
   lock: str
   service: {Id: str, LoadState: str, ActiveState: str, SubState: str, MainPID: str, ExecMainCode: str, ExecMainStatus: str, InvocationID: str, ControlGroup: str,
