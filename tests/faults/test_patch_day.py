@@ -5,6 +5,7 @@
 """Upgrades with apt, in this order on one cluster whose hosts differ."""
 
 import json
+import re
 import subprocess
 
 import pytest
@@ -93,8 +94,8 @@ def test_the_controller_is_not_rebooted(lab):
     command = [*on_n1, "unshare", "--mount-proc", *lab.command(playbook("rolling_reboot"), THREE)]
     starts = [lab.started(host) for host in THREE]
     done = subprocess.run(command, env=lab.environment(), input="", capture_output=True, text=True)
-    assert "This play runs on n1" in done.stdout, done.stdout + done.stderr
-    assert "This play runs on n2" not in done.stdout
+    refused = set(re.findall(r"This playbook runs on (\w+)", done.stdout))
+    assert refused == {"n1"}, done.stdout + done.stderr
     assert [lab.started(host) for host in THREE] == starts
 
 
