@@ -82,6 +82,24 @@
       register: aether__noted
       when: lookup('pragmatica.aether._gate', 'stops_running_cluster')
 
+    # Nodes that were waiting for each other may have formed their cluster since the plan.
+    - name: Make sure that the cluster is still down
+      when: not aether__has_state
+      run_once: true
+      block:
+        - name: Read whether the cluster has a majority
+          pragmatica.aether.aether_info:
+            endpoints: "{{ aether__endpoints }}"
+          register: aether__before_stop
+
+        - name: Refuse to stop a cluster that has a majority again
+          ansible.builtin.assert:
+            that: not aether__before_stop.majority
+            fail_msg: >-
+              No node was stopped: the cluster was down when the plan was made, and has a majority
+              now. Run the playbook again. [outdated_plan]
+            quiet: true
+
     - name: Stop the nodes
       when: not aether__failed
       block:

@@ -159,6 +159,31 @@ def test_a_play_that_is_killed_goes_on_and_a_majority_is_recovered(tmp_path):
         assert not lab.runs("n4") and lab.is_cluster(THREE)
 
 
+def test_site_leaves_a_cluster_running_that_forms_after_the_plan(tmp_path):
+    with Rc4Lab("t-late", THREE, tmp_path) as lab, lab.watched():
+
+        def keep_from_forming(process):
+            lab.pool.isolate("n1")
+            lab.wait(lambda: all(map(lab.runs, THREE)), "all nodes to start")
+            kill(process)
+
+        def let_it_form(process):
+            os.killpg(process.pid, signal.SIGSTOP)
+            try:
+                lab.pool.heal()
+                lab.wait(lambda: all(map(lab.ready, THREE)), "the cluster to form")
+            finally:
+                os.killpg(process.pid, signal.SIGCONT)
+
+        lab.play_until("site", THREE, "PLAY [Start", keep_from_forming)
+        result = lab.play_until("site", THREE, "PLAY [Stop every node]", let_it_form)
+        assert "The cluster is down" in result.text
+        assert result.code and "[outdated_plan]" in result.text, result.tail()
+        lab.play("site")
+        assert lab.is_cluster(THREE)
+        assert [lab.node_id(host) for host in THREE] == ["n1-1", "n2-1", "n3-1"]
+
+
 @pytest.mark.fault("the restart of a member", "SIGKILL of the controller", play=(1, 2), api="rc4")
 def test_a_replacement_that_is_killed_goes_on(tmp_path):
     with Rc4Lab("t-killed-3", THREE, tmp_path, founder_retires=True) as lab, lab.watched():

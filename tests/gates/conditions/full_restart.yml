@@ -38,6 +38,16 @@ playbooks/form_anew.yml:
     skips:
       - aether__plan.plan.save: false
       - ansible_check_mode: true
+  Make sure that the cluster is still down:
+    runs:
+      aether__plan.plan.save: false
+      aether__seen.phase: null
+    skips:
+      - aether__plan.plan.save: true
+      - aether__seen.phase: stopping
+  Refuse to stop a cluster that has a majority again:
+    accepts: {aether__before_stop.majority: false}
+    refuses: {aether__before_stop.majority: true}
   Stop the nodes:
     runs: {aether__failed: ''}
     skips: {aether__failed: n2 does not start.}

@@ -21,6 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
     Client,
     EndpointTrouble,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
     MemberStep,
 )
@@ -30,6 +31,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
     quorum_check,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from simrc4.world import World
 
@@ -72,7 +74,11 @@ class Site:
         """Returns the results of the steps. Raises AetherError."""
         plan = self.plan(change, **options)
         is_announced = "There is a downtime" in plan["summary"][0]
-        for name in plan["everyone"] if plan["anew"] and plan["steps"] else ():
+        stopping = plan["everyone"] if plan["anew"] and plan["steps"] else ()
+        # As playbooks/form_anew.yml does.
+        if stopping and not plan["save"] and not options.get("phase"):
+            self._refuse_with_majority()
+        for name in stopping:
             self._tick()
             with self.world.witness.excusing("announced") if is_announced else nullcontext():
                 self.world.stop(name)
@@ -145,6 +151,10 @@ class Site:
         }
 
     # --- inside
+
+    def _refuse_with_majority(self):
+        if self.task(info)["majority"]:
+            raise AetherError("refused", "The cluster has a majority now. [outdated_plan]")
 
     def _tick(self):
         if self.kill_in is not None:
