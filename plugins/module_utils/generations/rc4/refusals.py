@@ -17,7 +17,7 @@ REFUSALS = {
     "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d.",
     "in_between": (
         "%s runs and is no healthy member: %s. Without a majority a node halts within a minute, and"
-        " The playbook site then starts it. If it stays so, stop its service and run site."
+        " the playbook site then starts it. If it stays so, stop its service and run site."
     ),
     "replacing": (
         "The cluster replaces %s by %s, and takes no other replacement before that ends, at %s at"
