@@ -156,7 +156,6 @@ def test_the_only_backup_outlasts_an_empty_start(lab):
     assert_newest_runs(lab)
 
 
-@pytest.mark.slow
 def test_full_restart_also_finishes_a_recovery(lab):
     if not lab.is_april:
         pytest.skip("a recovery of rc4 stops no node, and leaves no note")

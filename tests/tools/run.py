@@ -187,7 +187,7 @@ PARTS = (
     Part(
         "slow",
         "long series, the playbook recover, and further runs of playbooks",
-        (*UNIT, "tests/tree", "tests/gates", "tests/plays", "-m", "slow", "-n", "3"),
+        (*UNIT, "tests/tree", "tests/gates", "tests/plays", "-m", "slow", *THREE_AT_A_TIME),
         always=False,
         settings=(RETRY_MARKED,),
     ),
