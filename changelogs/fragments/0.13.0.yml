@@ -20,6 +20,11 @@ known_issues:
     drain and lost more than 0.1 % of the messages. ``docs/real.md`` has the figures. Use ``switchover``
     if you cannot afford that.
   - >-
+    On real nodes of the April candidate, one of four runs of ``add_node`` under load failed our check
+    that messages flow through every member. The only such run on 1.0.0-alpha, and the only upgrade with
+    a rollback in the test of a calm cluster, missed our limits for failed requests, and lost messages.
+    ``docs/real.md`` has the figures.
+  - >-
     Each unload of a subscriber can lose single messages. If the autoscaler lowers a count while a
     playbook makes room for a drain, all messages to that slice are lost for some seconds.
     ``docs/site/lost-messages.md`` lists the losses that the collection cannot prevent.
