@@ -4,7 +4,7 @@
 ---
 namespace: pragmatica
 name: aether
-version: 0.12.0
+version: 0.13.0
 readme: README.md
 authors:
   - Contributors to the pragmatica.aether project

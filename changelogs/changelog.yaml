@@ -535,6 +535,160 @@ releases:
     - room-before-removal.yml
     - summary.yml
     release_date: '2027-01-02'
+  0.13.0:
+    changes:
+      bugfixes:
+      - A JAR of the node without ``Main-Class``, such as the one that is published
+        for Maven, is refused before it is installed. The message names ``aether-node.jar``.
+      - A count that is lowered for drains goes into its blueprint at once, so it
+        stays lowered when the leader changes.
+      - A dry run with ``--diff`` names the program ``booting.py`` in one line, instead
+        of showing its text.
+      - A graceful step waits for stale entries for seven minutes in all, instead
+        of seven minutes for each of its attempts.
+      - A masked service of a node or a keeper is no longer replaced by a new unit
+        without a word. ``status`` names it, and playbooks refuse with the code ``masked``.
+      - A member that drains stays in the load balancer for the slices that are busy
+        now, instead of those that were busiest since its start.
+      - A refused API key always advises ``aether_api_key`` in a playbook, also in
+        progress lines.
+      - A restart or an upgrade that ends a drain which you hold restores the counts
+        that the drain had lowered, and its plan says so. After a start without a
+        playbook, the member's keeper restores them.
+      - An API key with the role OPERATOR can again restart, upgrade and remove members
+        gracefully, scale down, and drain with ``make_room``. With ``aether_slice_instances``,
+        version 0.12.0 skipped the drains, or failed after the members had left.
+      - Another ``aether_management_port`` no longer makes ``status`` report a lost
+        majority. It shows as drift, and ``rolling_restart`` or ``full_restart`` applies
+        it. Until a member has restarted, these playbooks and the keepers ask it on
+        the port that its host shows.
+      - Before a version is replaced, its count becomes its minimum. Aether's autoscaler
+        could otherwise bring that version back when the load fell.
+      - During an unfinished full restart, ``status`` says what to do about a dead
+        host, and names a drop-in that would make the printed command refuse.
+      - If Aether rejects a blueprint that sets a minimum, the message and the last
+        lines give its reason.
+      - If hosts that were lost before a recovery come back, ``status`` and the refusals
+        name their outdated nodes and the command that stops them (``outdated_node``).
+        They used to suspect healthy members, and to advise a full restart.
+      - On 1.0.0-alpha and the April candidate, a drain or another count could lose
+        many messages if the slice had just started or unloaded on the same member,
+        because Aether sometimes repeats that after 30 seconds. Playbooks and modules
+        now wait until the last such change is 33 seconds old.
+      - On 1.0.0-rc4, ``site`` and the other playbooks no longer stop a cluster that
+        was down when they made their plan, and has formed since. They end with the
+        code ``outdated_plan``.
+      - The last lines name each gap in the routes that a step has announced, with
+        its time.
+      - The last lines of a removal no longer say that ``aether_slice_instances``
+        changes no count.
+      - The question about a blocked network comes only when a node has failed to
+        connect, and no longer before an ordinary second start.
+      - The table of ``status`` names all slices of a member if they fit into six
+        lines.
+      - The task for a keeper that needs no change reports ``ok`` instead of ``skipped``.
+      - The wait for repeated writes goes by the members' own clocks. A controller
+        whose clock was ahead never waited. A repetition now counts like any other
+        event, so one move may wait twice.
+      - '``deploy`` now ends the warning that the cluster does not keep a blueprint''s
+        file, also if that file has its own ``minAvailable`` and runs already. It
+        changed nothing, so the warning stayed.'
+      - '``rolling_restart``, ``rolling_reboot``, ``add_node``, ``remove_node``, ``replace_node``,
+        ``adopt``, and ``site`` for an existing cluster, continue with a warning if
+        the controller lacks the file in ``aether_jar``, cannot download it, or finds
+        another checksum. They start nodes with the build of the members, and new
+        hosts get it from a member. Playbooks that need the JAR refuse once.'
+      - '``status`` prints the ``full_restart`` that applies a changed ``aether_tls``,
+        and names a keeper that has another port or does not start at boot.'
+      - keeper - ``/ready`` fails after a new start of the cluster until every restored
+        slice runs, so publishers get no traffic before their subscribers. It gives
+        up after three minutes without progress.
+      - keeper - a new member no longer saves the counts that an interrupted growth
+        has lowered.
+      - keeper - the copy ``NAME-former``, which serves during a deployment, is no
+        longer saved.
+      - keeper - the replacement of a member no longer counts as a new start of the
+        cluster.
+      - monitoring - ``AetherStateNotSaved`` no longer fires for the keeper of a member
+        that is down or is being replaced, and ``AetherNoMargin`` does not begin to
+        fire while a playbook holds the lock.
+      - remove_node - moves the instances of a leaving member whose routes the others
+        have forgotten. It started extra instances instead, and a later step had to
+        lower those counts again.
+      - remove_node - no longer refuses with ``last_in_balancer`` if a member that
+        leaves only later carries the traffic of a step.
+      - status - names a slice whose count of ``aether_slice_instances`` the autoscaler
+        can still lower. ``site`` warns of a ``minAvailable`` that version 0.11 may
+        have written.
+      known_issues:
+      - Each unload of a subscriber can lose single messages. If the autoscaler lowers
+        a count while a playbook makes room for a drain, all messages to that slice
+        are lost for some seconds. ``docs/site/lost-messages.md`` lists the losses
+        that the collection cannot prevent.
+      - On real nodes of the April candidate, one of four runs of ``add_node`` under
+        load failed our check that messages flow through every member. The only such
+        run on 1.0.0-alpha, and the only upgrade with a rollback in the test of a
+        calm cluster, missed our limits for failed requests, and lost messages. ``docs/real.md``
+        has the figures.
+      - On the April builds, two of four removals of two of five members missed a
+        limit of our test on real nodes. Both had to lower a count again, and one
+        of them also stopped a member without a complete drain and lost more than
+        0.1 % of the messages. ``docs/real.md`` has the figures. Use ``switchover``
+        if you cannot afford that.
+      - On three members, a stale entry of Aether can delay a graceful step by up
+        to seven minutes, also in a rollback.
+      - Support of Aether 1.0.0-rc4 is a preview that has run only on simulated nodes.
+        There, only an API key with the role ADMIN can change a slice's minimum.
+      - When ``replace_node`` gives one of three members a new address, one other
+        member restarts without a drain, and sometimes both do. That fails requests,
+        and can lose messages.
+      - With an OPERATOR key on the April builds, each changed blueprint leaves a
+        JAR of about 1 KB in the cluster's repository, which Aether cannot delete.
+      minor_changes:
+      - On 1.0.0-alpha and the April candidate, an OPERATOR key may apply a blueprint
+        whose slices and versions run already.
+      - On Galaxy, the links and the picture of README now work.
+      - aether_host_info - the results ``masked`` and ``keeper_disabled`` are new.
+      - aether_service - ``files[].exclusive`` removes the Python files that an archive
+        no longer has. ``site`` uses it for the keepers and the exporter, so no file
+        of an earlier release stays there.
+      - preflight - warns if the environment variable ``AETHER_API_KEY`` differs from
+        ``aether_api_key``. As before, the playbooks send the key of the environment.
+      release_summary: '**An API key with the role OPERATOR can again restart, upgrade
+        and remove members gracefully,
+
+        scale slices down, and make room for a drain.** With ``aether_slice_instances``,
+        version 0.12.0
+
+        skipped the drains for such a key, or failed after the members had left.
+
+
+        On the April builds, a move now waits until Aether can no longer repeat the
+        previous one, which
+
+        lost many messages. So a graceful change takes longer. After a recovery, the
+        members get no
+
+        traffic until the restored slices run.
+
+
+        Run ``site`` and ``monitoring`` once after the upgrade. No node restarts for
+        that.
+
+        ``docs/site/upgrade-the-collection.md`` has the steps.
+
+        '
+    fragments:
+    - 0.13.0.yml
+    - cluster-forms-late.yml
+    - file-that-runs-already.yml
+    - hosts-that-differ.yml
+    - keepers-in-changes.yml
+    - needless-demands.yml
+    - one-owner.yml
+    - outdated-programs.yml
+    - repeated-writes.yml
+    release_date: '2027-01-04'
   0.2.0:
     changes:
       breaking_changes:
