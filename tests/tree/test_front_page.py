@@ -7,6 +7,7 @@
 A row under "Figures" links to the section of its source, and names each of its rows in that
 section's table by the first cells: ``<!-- row: CELL; CELL -->``. A figure is ``7`` or ``2 to 7``.
 That of a count may continue with ``of 1,745``, or with ``of about 11,000`` for several runs.
+The runs that met the limits are those that the source counts under "succeeded".
 """
 
 from __future__ import annotations
@@ -21,7 +22,15 @@ README = (ROOT / "README.md").read_text(encoding="utf-8")
 SOURCE = re.compile(r"\]\((docs/real\.md|docs/site/benchmarks\.md)#([\w-]+)\)")
 ROW = re.compile(r"<!-- row: (.*?) -->")
 FIGURE = re.compile(r"(?P<low>\d+)(?: to (?P<high>\d+))?(?: of (?P<about>about )?(?P<whole>\d+))?")
+MET = "runs that met the limits"
 COUNTS = ("failed requests", "lost messages")
+# The first word of a row, a limit in its source, and the same limit in README's words.
+LIMITS = [
+    ("Grow", r"at most (\S+) % of the messages", "at most {} % of the messages are lost"),
+    ("Grow", r"at most (\d+) may fail for each member", "a growth {} for each member that stops"),
+    ("Shrink", r"at most (\S+) % of the messages", "at most {} % of the messages are lost"),
+    ("Shrink", r"at most (\d+) requests may fail in", "at most {} requests fail in a playbook"),
+]
 
 
 def sections(page: str) -> dict[str, str]:
@@ -38,15 +47,19 @@ def figure_items() -> list[str]:
     return rows
 
 
+def source_of(item: str) -> str:
+    """Return the section to which an item links."""
+    ((path, anchor),) = SOURCE.findall(item)
+    return sections((ROOT / path).read_text(encoding="utf-8"))[anchor]
+
+
 def rows_in_source(item: str) -> list[dict[str, str]]:
     """Return the rows that an item names, each by the headings of its table."""
-    ((path, anchor),) = SOURCE.findall(item)
-    section = sections((ROOT / path).read_text(encoding="utf-8"))[anchor]
-    head, *lines = re.findall(r"^\| (.*) \|$", section, re.M)
+    head, *lines = re.findall(r"^\| (.*) \|$", source_of(item), re.M)
     rows = []
     for name in ROW.findall(item):
         named = [line for line in lines if line.startswith(name.replace("; ", " | ") + " | ")]
-        assert len(named) == 1, f"{path}#{anchor} has {len(named)} rows that begin with: {name}"
+        assert len(named) == 1, f"The source has {len(named)} rows that begin with: {name}"
         rows.append(dict(zip(head.split(" | "), named[0].split(" | "), strict=True)))
     return rows
 
@@ -82,8 +95,9 @@ def is_range_of_count(cell: str, totals: list[str], runs: int) -> bool:
 
 def differing_columns(cells: list[str], rows: list[dict[str, str]]) -> list[str]:
     said_runs, seconds, *counts = cells
+    met = sum(numbers(row["succeeded"])[0] for row in rows)
     runs = sum(numbers(row["succeeded"])[1] for row in rows)
-    fits = {"runs": said_runs == str(runs), "seconds": is_range_of_seconds(seconds, rows)}
+    fits = {MET: said_runs == f"{met} of {runs}", "seconds": is_range_of_seconds(seconds, rows)}
     for column, cell in zip(COUNTS, counts, strict=True):
         fits[column] = is_range_of_count(cell, [row[column] for row in rows], runs)
     return [column for column, does_fit in fits.items() if not does_fit]
@@ -91,7 +105,19 @@ def differing_columns(cells: list[str], rows: list[dict[str, str]]) -> list[str]
 
 def test_each_change_of_members_has_one_row():
     verbs = [re.match(r"\[(\w+)", item)[1] for item in figure_items()]
-    assert verbs == ["Grow", "Shrink", "Replace", "Recover"]
+    assert verbs == ["Grow", "Shrink", "Upgrade", "Replace", "Recover"]
+
+
+def test_the_columns_have_the_names_by_which_they_are_compared():
+    columns = " | ".join(["change", MET, "seconds", *COUNTS])
+    assert f"\n| {columns} |\n" in sections(README)["figures"]
+
+
+@pytest.mark.parametrize(("verb", "in_source", "in_readme"), LIMITS)
+def test_a_limit_agrees_with_its_source(verb, in_source, in_readme):
+    (item,) = [item for item in figure_items() if item.startswith(f"[{verb}")]
+    (limit,) = re.findall(in_source, " ".join(source_of(item).split()), re.I)
+    assert in_readme.format(limit) in " ".join(sections(README)["figures"].split())
 
 
 @pytest.mark.parametrize("item", figure_items(), ids=lambda item: item[1:8])
@@ -103,11 +129,12 @@ def test_a_figure_agrees_with_its_source(item):
 @pytest.mark.parametrize(
     ("cells", "differing"),
     [
-        ("2 | 247 to 299 | 0 to 2 of about 11,000 | 7 to 70", []),
-        ("1 | 247 to 299 | 0 to 2 | 7 to 70", ["runs"]),
-        ("2 | 247 to 273 | 0 to 2 | 7 to 70", ["seconds"]),
-        ("2 | 200 to 299 | 0 to 2 | 7 to 70", ["seconds"]),
-        ("2 | 247 to 299 | 0 to 2 of about 22,000 | 7", list(COUNTS)),
+        ("1 of 2 | 247 to 299 | 0 to 2 of about 11,000 | 7 to 70", []),
+        ("1 of 1 | 247 to 299 | 0 to 2 | 7 to 70", [MET]),
+        ("2 of 2 | 247 to 299 | 0 to 2 | 7 to 70", [MET]),
+        ("1 of 2 | 247 to 273 | 0 to 2 | 7 to 70", ["seconds"]),
+        ("1 of 2 | 200 to 299 | 0 to 2 | 7 to 70", ["seconds"]),
+        ("1 of 2 | 247 to 299 | 0 to 2 of about 22,000 | 7", list(COUNTS)),
     ],
 )
 def test_a_range_without_the_worst_run_would_be_found(cells, differing):
