@@ -34,6 +34,26 @@ releases:
     release_date: '2026-11-28'
   0.10.0:
     changes:
+      breaking_changes:
+      - If you need the previous value of ``aether_cpu_usage_ratio``, use ``aether_host_load_ratio``.
+      - In results, ``cpu`` is the node's own share of its cores, and ``latency``
+        is null without calls. ``docs/site/write-your-own-playbook.md`` says how to
+        compare it.
+      - 'Keep ``serial: 1`` in plays that restart members with ``aether_node``, until
+        every controller has this version.'
+      - Private task files have gone, namely ``check_settings.yml`` of ``aether_install``,
+        ``after_install.yml`` of ``aether_plan``, and ``begin.yml`` and ``end.yml``
+        of ``aether_roll``. Use the whole role instead.
+      - The advice ``scale_out`` of ``capacity`` may mean more instances on the same
+        nodes. In pipelines, read ``advice.nodes`` and ``advice.instances``.
+      - The playbooks refuse Aether 2.0 and later.
+      - The role ``aether_roll`` restarts a node whose systemd drop-in has changed
+        since its start. Run your play with ``--check`` first.
+      - The roles that can stop a member refuse keywords that defeat their checks,
+        and ``aether_reboot`` refuses several running members at once. Change your
+        play as the message says.
+      - '``status`` and each scrape of the exporter request ``aether_check_path``
+        on every member. Choose a path that changes nothing in the application.'
       bugfixes:
       - A binary certificate file in a vault no longer causes a deprecation warning.
       - A canary that has run no slice says so in a warning.
@@ -227,6 +247,38 @@ releases:
     release_date: '2027-01-01'
   0.11.0:
     changes:
+      breaking_changes:
+      - Check that your Alertmanager sends the new critical alert ``AetherMemberRestarting``
+        to the right people.
+      - Pages of the manual have new names, so change your links and ``aether_monitoring_runbook_url``.
+        ``add-a-node`` is ``add-nodes``, ``blue-green`` is ``blue-green-switchover``,
+        ``checklist`` is ``production-checklist``, ``compare-hosts`` is ``configuration-drift``,
+        ``figures`` is ``benchmarks``, ``jobs`` is ``awx-and-pipelines``, ``jump-host``
+        is ``bastion``, ``messages`` is ``error-codes``, ``plays`` is ``playbooks``,
+        ``release-an-application`` is ``deploy-an-application``, ``remove-a-node``
+        is ``remove-members``, ``replace-a-node`` is ``replace-a-dead-host``, ``restart``
+        is ``rolling-restart``, ``routes`` is ``lost-routes``, ``subscriptions`` is
+        ``lost-messages``, ``watch-it`` is ``monitoring``, ``when-a-play-stops`` is
+        ``troubleshooting``, ``when-to-scale`` is ``capacity-planning``, ``write-your-own-play``
+        is ``write-your-own-playbook``.
+      - Progress lines and many messages have new words. In pipelines, look for the
+        code, not for the sentence.
+      - The plan refuses what a step used to fail on, such as ``last_in_balancer``.
+        Look for such a code among the plan's refusals, too.
+      - The playbook ``keeper`` refuses an inventory that lacks members, because such
+        keepers may not find the majority. If a host is gone for good, replace or
+        remove its member first.
+      - Three codes differ if the inventory lacks members, so add the new ones to
+        your pipelines. ``lost_majority`` is ``unconfirmed_majority`` if those members
+        run. In ``status``, ``not_removed`` is ``not_in_inventory`` if they run, and
+        ``not_replaced`` if they need a replacement. ``lost_for_good`` is ``lost_members``
+        or ``lost_hosts``.
+      - With ``aether_graceful``, ``replace_node`` refuses to give a member a new
+        address and to grow the cluster in one run. Replace the member first, and
+        then run ``add_node``.
+      - With ``aether_graceful``, add new hosts to your load balancer before ``add_node``.
+        Your hooks can run twice for the first new node, with the ``aether_action``
+        ``start`` and later with ``restart``.
       bugfixes:
       - A dry run that has steps ends with what it would do. That of a removal no
         longer reports the members that are to leave as missing in the inventory.
@@ -399,6 +451,26 @@ releases:
     release_date: '2027-01-02'
   0.12.0:
     changes:
+      breaking_changes:
+      - A graceful ``remove_node`` can end with ``routes_at_risk`` before any member
+        stops. To remove the members all the same, set ``aether_allow_lost_routes``.
+      - An ``upgrade`` to a build that the hosts have got earlier has no canary trial.
+        To try that build on one member first, use ``--limit``.
+      - An alert whose wait in ``aether_monitoring_for`` is shorter than four intervals
+        bridges no missed polls. If it has to bridge them, set a longer wait.
+      - Check that your Alertmanager sends the new critical alert ``AetherMemberFlapping``
+        to the right people.
+      - On the April builds, Aether's own API and command line refuse a count below
+        that of ``aether_slice_instances``. Lower it with ``scale_slices``, or write
+        a ``minAvailable`` into the blueprint.
+      - '``recover`` and ``restore_state`` refuse with ``several_states`` if they
+        cannot tell which state is the newest. Run the printed command for the state
+        that you want.'
+      - '``site`` fails with ``lost_state`` if it leaves a cluster without an application
+        that a host has saved. Before you reuse a host for a new cluster of the same
+        name, run ``uninstall`` there.'
+      - '``status`` names a member''s crashes for 30 minutes, also after a restart.
+        Wait that long after a repair, before a pipeline demands an empty ``attention``.'
       bugfixes:
       - A repair that applies a blueprint again no longer leaves a scaled slice at
         one instance if the blueprint only calls that slice.
@@ -537,6 +609,19 @@ releases:
     release_date: '2027-01-02'
   0.13.0:
     changes:
+      breaking_changes:
+      - If a script waits for ``/ready`` after a restore, allow for the time until
+        the restored slices run.
+      - Keep no Python files of your own in the folders of the keeper and the exporter,
+        because ``site`` and ``monitoring`` remove them.
+      - Most changes of members only warn if the JAR in ``aether_jar`` cannot be used,
+        so do not rely on them to check it. ``upgrade`` still refuses such a JAR.
+      - On the April builds, a task that drains or scales can wait, and so reach Ansible's
+        keyword ``timeout``. Remove the keyword, or allow for that wait.
+      - Playbooks that change members refuse a masked service of a node or a keeper.
+        Unmask it. For a keeper that you do not want, set ``aether_keeper=false``.
+      - '``status`` has new findings about minimums and keepers. If a pipeline demands
+        an empty ``attention``, run ``site`` first.'
       bugfixes:
       - A JAR of the node without ``Main-Class``, such as the one that is published
         for Maven, is refused before it is installed. The message names ``aether-node.jar``.
@@ -695,6 +780,8 @@ releases:
       - An entry of ``aether_java_options`` may have blanks. Specifiers and variables
         of systemd (``%h``, ``$HOME``) are not replaced in it.
       - Members are drained only with ``aether_drain=when_possible`` or ``always``.
+      - The playbook ``remove_plan`` only names its replacement, which is ``remove_node``
+        with ``--check``.
       - '``aether_group`` names the group of the inventory that holds the cluster.
         The Unix group of the node is ``aether_user_group``. The former meaning works,
         and is refused where both are possible.'
@@ -797,7 +884,8 @@ releases:
       - '``aether_extra_env`` overrides lines that 0.1.0 left in ``aether.env``. Remove
         those that you no longer set.'
       - '``diff.before`` and ``diff.after`` are dictionaries in all modules. ``full_restart``
-        leaves no saved state on the controller.'
+        leaves no saved state on the controller. Apply ``to_nice_yaml`` where you
+        need the diff as a string.'
       bugfixes:
       - Failed plays release the lock, and messages hide values that may be secrets.
       - No member stops during a database migration. Only ``upgrade`` and ``full_restart``
@@ -819,13 +907,20 @@ releases:
         as "the April candidate".
       - Alerts have ``runbook_url`` only with ``aether_monitoring_runbook_url``.
       - Misleading options such as ``-c local``, ``--step`` and ``deploy --limit``
-        are refused.
+        are refused. So are ``--limit n1``, ``-e aether_window`` and ``-e aether_remove``
+        for ``deploy``, ``undeploy``, ``scale_slices``, ``thresholds`` and ``restore_state``.
+        You can still avoid one host with ``--limit '!n3'``.
       - Plays do not overwrite a manually written unit or ``aether.toml``. Run ``adopt``.
       - Rows of the result ``slice_table`` omit the group that most slices share.
       - Under AWX and ansible-runner, confirm with ``aether_yes``. Bundles and saved
-        states go to the job's artifacts or ``aether_artifacts_dir``.
+        states go to the job's artifacts or ``aether_artifacts_dir``. To keep the
+        previous places, set that to ``~``.
       - With ``aether_via``, the ``path`` of a saved state is on the controller. Use
-        ``delegate_to`` to save on the host.
+        ``delegate_to`` to save on the host. The states and the notes of drains that
+        are on that host can still be read.
+      - '``blueprint`` is now ``aether_blueprint``. ``retry``, ``baseline`` and ``version``
+        are now ``aether_migration_retry``, ``aether_migration_baseline`` and ``aether_migration_version``.
+        Do not set both names of one variable.'
       bugfixes:
       - After a power cut, keepers restore autoscaled slices, and bootstrap a leaderless
         cluster again.
@@ -872,7 +967,6 @@ releases:
       - On 1.0.0-rc4, use ``full_restart`` for a new cluster secret, and to restart
         several members unless ``aether_repeated_replacements`` is set.
       - Run ``site`` to update the keepers before a load balancer uses ``/ready``.
-        The full porting guide is ``docs/site/upgrade-the-collection.md``.
       - Shared directories keep their owner and mode. If a new node cannot use one,
         give it a subdirectory.
       - needrestart no longer restarts nodes. Run ``rolling_restart`` after library
@@ -934,14 +1028,16 @@ releases:
     changes:
       breaking_changes:
       - A graceful step ends when the load balancer uses the member again, and fails
-        if no health checks arrive. See ``aether_balancer_checks``.
+        if no health checks arrive. See ``aether_balancer_checks``. With HAProxy,
+        ``http-check send-state`` keeps that wait short.
       - Tasks of a hook that are delegated to the controller need ``become`` to run
         as root.
       - The keeper answers 404 to unknown paths, so health checks must ask ``/ready``.
-        The full porting guide is ``docs/site/upgrade-the-collection.md``.
       - '``verify`` fails on lost routes. A count that cannot be lowered safely needs
-        ``aether_graceful`` or ``aether_allow_lost_routes``.'
+        ``aether_graceful`` or ``aether_allow_lost_routes``. Run ``site`` to repair
+        lost routes.'
       - adopt - refuses a Java option whose output folder would become read-only.
+        Move the folder, or accept that with ``aether_adopt_accept``.
       bugfixes:
       - A member restarts for a stale entry only if a slice lacks an instance, and
         no longer again and again.
@@ -1005,10 +1101,15 @@ releases:
     changes:
       breaking_changes:
       - On 1.0.0-rc4, a saved state with a paused scheduled task has the new format
-        3, which earlier versions of the collection refuse.
+        3, which earlier versions of the collection refuse. Their keepers stop saving
+        when they find it, so upgrade all controllers, and run ``site``.
+      - Once a playbook has restarted it, a node exits when its heap is full. To keep
+        it running, put ``-XX:-ExitOnOutOfMemoryError`` into ``aether_java_options``.
       - Stop the keeper before you pause a node, as for a heap dump. It would restart
         the node.
-      - '``verify`` fails on a lost subscription. The full porting guide is ``docs/site/upgrade-the-collection.md``.'
+      - '``aether_keeper_packages`` is ignored. Install other packages with a task
+        of your own.'
+      - '``verify`` fails on a lost subscription. Run ``site`` to repair it.'
       - capacity - full heaps lead to the advice ``size_up`` instead of ``scale_out``,
         and ``AetherHeapHigh`` no longer advises more nodes. Each node keeps the metrics
         of all members.
@@ -1184,13 +1285,21 @@ releases:
   0.9.0:
     changes:
       breaking_changes:
+      - A playbook refuses certificates that would not work. Put the root certificate
+        into ``aether_tls_ca``.
       - Certificates, unit settings, and owners and modes of files count as drift.
-        The full porting guide is ``docs/site/upgrade-the-collection.md``.
+        If ``status`` reports drift, run ``rolling_restart``.
+      - The role ``aether_tls`` refuses a new ``aether_cluster_secret`` for a running
+        node, which could not join the others with it. Run ``full_restart`` without
+        the role.
+      - With ``ansible_pipelining=false`` in the inventory, secrets pass through temporary
+        files. Remove that setting where sudo allows pipelining.
       - Without ``ansible_host``, a member's address is ``ansible_ssh_host``. It was
         the inventory name. Set ``aether_address`` to keep the peer lists of a running
         cluster.
       - undeploy - with the id of the deployed version, it removes the application.
-        It did nothing if Aether had it under an earlier id.
+        It did nothing if Aether had it under an earlier id. Check that no pipeline
+        relies on that.
       bugfixes:
       - A failed restart is rolled back also if no leader was known, as always with
         the runbook's API.
