@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
-import hashlib
 import json
 import socket
 import zlib
@@ -107,13 +106,14 @@ class Network(asyncio.DatagramProtocol):
 
     def tick(self) -> None:
         """Twice a second."""
-        held, self._held = list(self._held), deque(maxlen=self._held.maxlen)
-        for data, address in sorted(held, key=lambda d: b'"t": "bye"' not in d[0]):  # a closed connection loses what was not read
-            self.datagram_received(data, address)
+        if self._held:
+            held, self._held = self._held, deque(maxlen=self._held.maxlen)
+            for message, address in sorted(held, key=lambda d: d[0]["t"] != "bye"):  # a closed connection loses what was not read
+                self._receive(message, address)
         self._dial()
-        beat = self._data({"t": "beat", "load": self.node.load()})
+        beat = self._signed({"t": "beat", "load": self.node.load()})
         for peer, link in self.links.items():
-            self._send_data(link.address, peer, beat)  # gossip needs no connection
+            self._send_signed(link.address, peer, beat)  # gossip needs no connection
         if self.node.leader() == self.node.id:
             self.notice_closed()  # the leader asks every member for its load all the time
         self._drop_silent()
@@ -139,23 +139,25 @@ class Network(asyncio.DatagramProtocol):
                 link.full_since = self.node.now()
 
     def _send_to(self, address, peer, message):
-        self._send_data(address, peer, self._data(message))
+        self._send_signed(address, peer, self._signed(message))
 
-    def _data(self, message) -> bytes:
+    def _signed(self, message) -> dict:
         node = self.node
-        data = json.dumps(dict(message, **{"from": node.id, "inc": node.inc}, **({"realm": node.realm} if node.realm else {}))).encode()
-        return zlib.compress(data, 1) if len(data) > 1000 else data
+        return {**message, "from": node.id, "inc": node.inc, **({"realm": node.realm} if node.realm else {})}
 
-    def _send_data(self, address, peer, data):
+    def _send_signed(self, address, peer, message):
         node = self.node
         if node.frozen or node.gone or self.transport is None or peer in self.cut_from or node.shut_off:
             return
         neighbour = _NEIGHBOURS.get((self._loop, address))
         if neighbour is not None:
-            self._loop.call_soon(neighbour._receive_if_open, data, self._address)
+            # Beats are most of the messages, and hold nothing that changes afterwards.
+            copy = message if message["t"] == "beat" else json.loads(json.dumps(message))
+            self._loop.call_soon(neighbour._receive_if_open, copy, self._address)
             return
+        data = json.dumps(message).encode()
         try:
-            self.transport.sendto(data, address)
+            self.transport.sendto(zlib.compress(data, 1) if len(data) > 1000 else data, address)
         except OSError:
             pass  # the network is down on this side: what a lost datagram looks like
 
@@ -167,28 +169,32 @@ class Network(asyncio.DatagramProtocol):
     def connection_lost(self, exc):
         _NEIGHBOURS.pop((self._loop, self._address), None)
 
-    def _receive_if_open(self, data, address):
+    def _receive_if_open(self, message, address):
         if self.transport is not None and not self.transport.is_closing():
-            self.datagram_received(data, address)
+            self._receive(message, address)
 
     def error_received(self, exc):
         """A port that nobody listens on answers with an ICMP error: the peer is not up yet."""
 
     def datagram_received(self, data, addr):
-        node = self.node
-        if node.frozen:
-            self._held.append((data, addr))  # a process that stands still reads them when it goes on
-            return
-        if node.gone or self.connecting_since is None:
-            return
         if _asks_for_versions(data):
-            self.transport.sendto(_versions(data), addr)
+            if not (self.node.frozen or self.node.gone or self.connecting_since is None):
+                self.transport.sendto(_versions(data), addr)
             return
         try:
             message = json.loads(zlib.decompress(data) if data[:1] == b"\x78" else data)
-            kind, peer = message["t"], message["from"]
-        except (ValueError, KeyError, zlib.error):
+        except (ValueError, zlib.error):
             return  # not ours
+        if isinstance(message, dict) and {"t", "from"} <= message.keys():
+            self._receive(message, addr)
+
+    def _receive(self, message, addr):
+        node, kind, peer = self.node, message["t"], message["from"]
+        if node.frozen:
+            self._held.append((message, addr))  # a process that stands still reads them when it goes on
+            return
+        if node.gone or self.connecting_since is None:
+            return
         if peer in self.cut_from or peer == node.id or message.get("realm", "") != node.realm or node.shut_off:
             return
         if kind in ("hello", "welcome", "crossed"):
@@ -282,6 +288,8 @@ class Network(asyncio.DatagramProtocol):
         def silent(early: float = 0.0) -> List[str]:
             return [p for p, link in self.links.items() if now - link.heard > node.t(link.silence - early)]
 
+        if not silent():
+            return
         leader = node.leader()
         for peer in sorted(silent(), key=lambda p: p == leader):
             if peer == leader and silent(early=3 * BEAT) != [peer]:

@@ -27,7 +27,7 @@ class Store:
     def __init__(self):
         self.entries: Dict[str, Tuple[Any, Version]] = {}
         self.phase = 0
-        self._keys: Dict[str, List[str]] = {}  # by prefix, for the leader asks for them all the time
+        self._found: Dict[str, List[Tuple[str, Any]]] = {}  # by prefix, until the next change, for the leader asks all the time
 
     def apply(self, changes: Dict[str, Any], version: Version) -> None:
         """Take over what is newer."""
@@ -36,13 +36,12 @@ class Store:
             known = self.entries.get(key)
             if known is None or tuple(version) > known[1]:
                 self.entries[key] = (value, tuple(version))
-            if known is None:
-                self._keys = {}
+        self._found = {}
 
     def replace(self, entries: Dict[str, Any], phase: int) -> None:
         """Forget everything, and hold this instead."""
         self.entries = {key: (value, tuple(version)) for key, (value, version) in entries.items()}
-        self.phase, self._keys = phase, {}
+        self.phase, self._found = phase, {}
 
     def get(self, key: str, default: Any = None) -> Any:
         value = self.entries.get(key, (None,))[0]
@@ -50,7 +49,7 @@ class Store:
 
     def items(self, prefix: str) -> List[Tuple[str, Any]]:
         """(rest of the key, value) of every key that begins with ``prefix`` and is not deleted."""
-        known, entries = self._keys, self.entries
-        if prefix not in known:
-            known[prefix] = [key for key in list(entries) if key.startswith(prefix)]
-        return [(key[len(prefix):], entries[key][0]) for key in known[prefix] if entries[key][0] is not None]
+        found = self._found
+        if prefix not in found:
+            found[prefix] = [(key[len(prefix):], value) for key, (value, _) in list(self.entries.items()) if value is not None and key.startswith(prefix)]
+        return found[prefix].copy()

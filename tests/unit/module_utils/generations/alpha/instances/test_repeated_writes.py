@@ -20,7 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.sess
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
 from support.clusters.fakes import parameters
-from support.clusters.routed import artifact
+from support.clusters.routed import RoutedCluster, artifact
 from support.plays.simulated_plays import April
 
 MAIL = artifact("mail")
@@ -29,13 +29,21 @@ MORE_MAIL = [owner.Move("add", MAIL)]
 TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
 
 
+class SlowApril(April):
+    """These tests keep the real wait, in which quick nodes would only cost processor time."""
+
+    @staticmethod
+    def CLUSTER(size, **options):
+        return RoutedCluster(size, **{**options, "time_factor": 0.2})
+
+
 @pytest.fixture
 def plays(tmp_path, monkeypatch):
     """Three members that all run the subscriber. A lower count unloads it on n3."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(repeated_writes, "REPEATED_WITHIN", REPEATED_WITHIN)
     switches = {**TOPICS, "unloads": "mail=n3"}
-    with contextlib.closing(April(tmp_path, monkeypatch, **switches)) as made:
+    with contextlib.closing(SlowApril(tmp_path, monkeypatch, **switches)) as made:
         made.put_jar(MAIL)
         made.cluster.deploy("shop", cart=2, mail=3)
         yield made
