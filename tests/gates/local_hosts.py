@@ -39,11 +39,11 @@ from support.clusters.snapshots import snapshot
 from support.files.node_jars import node_jar
 
 HERE = Path(__file__).resolve().parent
-# The unit tests run meanwhile, and would take the ports of a stopped node in the first spans.
-PORT_SPAN = 4 - int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw")) % 5
+PORT_SPAN = 0
+TIME_FACTOR = 0.1
 CONFIGURATION = f"""\
 [defaults]
-callback_plugins = {HERE}/plugins/callback
+callback_plugins = {HERE}/plugins/callback:{HERE.parent}/sandbox/callback
 connection_plugins = {HERE}/plugins/connection
 gathering = explicit
 internal_poll_interval = 0.005
@@ -96,9 +96,9 @@ class LocalHosts:
 
     def __init__(self, folder, size=3):
         self.folder = folder
-        self.cluster = SimCluster(0, time_factor=0.1)
+        self.cluster = SimCluster(0, time_factor=TIME_FACTOR)
         for number in range(1, size + 1):
-            self.cluster.ports[f"n{number}"] = free_ports(PORT_SPAN)
+            self.cluster.ports[f"n{number}"] = free_ports()
         self.variables = {
             **VARIABLES,
             "aether_jar": node_jar(folder / "aether-node.jar", pom="1.0.0-alpha"),
@@ -219,14 +219,15 @@ class LocalHosts:
         return {
             "aether_cluster_port": cluster_port,
             "aether_management_port": management_port,
-            "aether_app_http_port": free_ports(PORT_SPAN)[1],
-            "aether_keeper_port": free_ports(PORT_SPAN)[1],
+            "aether_app_http_port": free_ports()[1],
+            "aether_keeper_port": free_ports()[1],
         }
 
     def _environment(self):
         paths = filter(None, [str(HERE), os.environ.get("PYTHONPATH")])
         return {
             **os.environ,
+            "AETHER_SANDBOX_TIME_FACTOR": str(TIME_FACTOR),
             "ANSIBLE_CONFIG": str(self.folder / "ansible.cfg"),
             "HOME": str(self.folder),
             "PYTHONPATH": os.pathsep.join(paths),

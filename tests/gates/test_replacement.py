@@ -5,7 +5,6 @@
 """The tasks of replace_node when one of three members gets a new address."""
 
 import pytest
-from local_hosts import PORT_SPAN
 from simnode.testing import free_ports
 
 CHANGE = "Change the member and wait for sync"
@@ -21,7 +20,7 @@ def test_no_hook_or_load_balancer_comes_between_the_start_and_the_restart(empty_
     hosts.form()
     hosts["n2"].stop()
     hosts["n2"].path("/etc/systemd/system/aether.service").unlink()
-    hosts.cluster.ports["n2"] = cluster_port, management_port = free_ports(PORT_SPAN)
+    hosts.cluster.ports["n2"] = cluster_port, management_port = free_ports()
     hosts.host_variables["n2"].update(
         aether_cluster_port=cluster_port, aether_management_port=management_port
     )

@@ -69,7 +69,7 @@ def test_a_restart_does_not_need_the_download(hosts):
     hosts.variables.update(
         aether_jar_sha256=hashlib.sha256(lose_jar(hosts)).hexdigest(),
         aether_jar="",
-        aether_jar_url=f"http://127.0.0.1:{free_ports(0)[1]}/aether-node.jar",
+        aether_jar_url=f"http://127.0.0.1:{free_ports()[1]}/aether-node.jar",
     )
     run = hosts.run("pragmatica.aether.rolling_restart", "--limit", "n2")
     assert run.code == 0

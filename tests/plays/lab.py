@@ -336,7 +336,8 @@ class Lab:
 
     def environment(self) -> Dict[str, str]:
         """What an interrupted drain leaves lies in the lab's own folder; ``more`` goes on top."""
-        return dict(os.environ, XDG_STATE_HOME=str(self.folder / "state"), ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"), ANSIBLE_STDOUT_CALLBACK="ansible.builtin.default", ANSIBLE_NOCOLOR="1", ANSIBLE_PYTHON_INTERPRETER="auto_silent", ANSIBLE_INJECT_FACT_VARS="false", ANSIBLE_DEPRECATION_WARNINGS="true", PYTHONUNBUFFERED="1") | self.more
+        quick = {"ANSIBLE_CALLBACK_PLUGINS": str(ROOT / "tests/sandbox/callback"), "AETHER_SANDBOX_TIME_FACTOR": str(self.time_factor)}
+        return dict({**os.environ, **quick}, XDG_STATE_HOME=str(self.folder / "state"), ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"), ANSIBLE_STDOUT_CALLBACK="ansible.builtin.default", ANSIBLE_NOCOLOR="1", ANSIBLE_PYTHON_INTERPRETER="auto_silent", ANSIBLE_INJECT_FACT_VARS="false", ANSIBLE_DEPRECATION_WARNINGS="true", PYTHONUNBUFFERED="1") | self.more
 
     # what the test does to it
 

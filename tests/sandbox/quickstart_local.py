@@ -36,7 +36,6 @@ RUN = HOME / "run"
 FORM = "tests/sandbox/playbooks/local_form.yml"
 GROW = "tests/sandbox/playbooks/local_grow.yml"
 TIME_FACTOR = 0.2
-PORT_SPAN = 4  # the workers of bin/test have the spans before it
 CONFIG = """\
 [cluster]
 environment = "local"
@@ -107,8 +106,8 @@ def only_run() -> Iterator[None]:
 
 
 def make_host(name: str) -> LocalHost:
-    cluster_port, management_port = free_ports(PORT_SPAN)
-    _unused, application_port = free_ports(PORT_SPAN)
+    cluster_port, management_port = free_ports()
+    _unused, application_port = free_ports()
     host = LocalHost(name, cluster_port, management_port, application_port)
     host.folder.mkdir(parents=True)
     (host.folder / "aether.toml").write_text(CONFIG.format(port=application_port), encoding="utf-8")

@@ -34,7 +34,7 @@ TIMED = {
     "simnode.testing.SimCluster": ACCELERATED,
     "simrc4.testing.Cluster": ACCELERATED,
     "hosts.Pool": ON_HOSTS,
-    "simnode.testing.free_ports": "it listens on real ports, and waits for answers there",
+    "simnode.ports.free_ports": "it listens on real ports, and waits for answers there",
     "time.monotonic": REAL_CLOCK,
     "time.sleep": REAL_CLOCK,
 }

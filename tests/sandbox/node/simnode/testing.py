@@ -14,8 +14,6 @@ from __future__ import annotations
 import asyncio
 import itertools
 import json
-import os
-import socket
 import ssl
 import tempfile
 import threading
@@ -25,6 +23,7 @@ import urllib.request
 from typing import Any, Callable, Dict, Iterable, List, Optional, Sequence, Tuple, Union
 
 from .node import Node
+from .ports import free_ports
 from .runbook import read_runbook
 from .settings import RUNBOOK, V1, Settings, read
 from .switches import Switches
@@ -304,33 +303,6 @@ class SimCluster:
         done.wait(PATIENCE)
 
 
-_NEXT = itertools.count(os.getpid())  # so that tests of another checkout begin elsewhere
-_FIRST, _NODES, _SPAN = 10000, 1400, 4200  # below what Linux gives to clients, 32768 and above; a span for each of the test processes
-
-
 def with_application(_node: str) -> str:
     """For the option ``toml`` of ``start``: slices answer requests, and have a database."""
     return APPLICATION % free_ports()[1]
-
-
-def free_ports(span: Optional[int] = None) -> Tuple[int, int]:
-    """A UDP port whose gossip port is free too, and a TCP port.
-
-    Nobody else is given them between this look and the node's start: the system hands out other ports, and each process that tests
-    has its own here. A node that found its port taken would be asked in vain, or a stranger would answer for it.
-    """
-    if span is None:
-        span = int(os.environ.get("PYTEST_XDIST_WORKER", "gw2")[2:])
-    first = _FIRST + _SPAN * span
-    while True:
-        number = next(_NEXT) % _NODES
-        port, management = first + number // 100 * 200 + number % 100, first + 2 * _NODES + number
-        try:
-            for kind, wanted in ((socket.SOCK_DGRAM, port), (socket.SOCK_DGRAM, port + 100), (socket.SOCK_STREAM, management)):
-                with socket.socket(socket.AF_INET, kind) as sock:
-                    if kind == socket.SOCK_STREAM:
-                        sock.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-                    sock.bind(("127.0.0.1", wanted))
-            return port, management
-        except OSError:
-            continue
