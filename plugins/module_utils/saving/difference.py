@@ -13,7 +13,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable, NamedTuple
 
-from ..basics.names import base
+from ..basics.names import base, version_of
 from ..cluster.report import short
 from .state import Kept, State, Thresholds, dormant, is_same, is_version_of
 
@@ -170,6 +170,10 @@ def overview(steps: Collection[Step]) -> list[str]:
 def _short_name(step: Step) -> str:
     if step.kind == "count":
         return f"{short(step.name)} {step.value}"
+    if step.kind == "blueprint":
+        return _with_slices(step.value)
+    if step.kind == "no_blueprint":
+        return base(step.name)
     if step.kind == "pause":
         return str(step.value.in_words)
     if step.kind == "override" and DEPLOYMENT_NOTE.fullmatch(step.name):
@@ -177,6 +181,13 @@ def _short_name(step: Step) -> str:
     if step.kind == "threshold" and step.value is None:
         return f"{step.name} (removed)"
     return step.name
+
+
+def _with_slices(blueprint: Kept) -> str:
+    """Name a blueprint by the versions of its slices. Its id keeps that of the first deployment."""
+    ordered = sorted(blueprint.own, key=version_of)
+    versions = dict.fromkeys(artifact.rpartition(":")[2] for artifact in ordered)
+    return f"{base(blueprint.id)} with slices {' and '.join(versions)}"
 
 
 def absent(saved: State, now: State) -> list[str]:

@@ -77,7 +77,8 @@ def _in_use(target: Side) -> Iterator[Finding]:
     unnoted = [host for host in target.hosts if host.note.phase == ACTIVE]
     runs = any(host.runs for host in unnoted)
     if runs and target.survey.applications:
-        reason = f"serves applications of its own ({', '.join(target.survey.applications)})"
+        names = ", ".join(map(base, target.survey.applications))
+        reason = f"serves applications of its own ({names})"
     elif runs and target.survey.no_majority and not target.notes:
         reason = "has running nodes that do not show their state"
     elif not runs and any(host.is_installed and host.has_saved_applications for host in unnoted):

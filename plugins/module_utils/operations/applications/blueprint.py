@@ -140,7 +140,8 @@ def change_slices(
     outcome = rollout.outcome
     lingering = still_unloading(session.entries.lingering)
     remarks = [*remarks, *plan.remarks, *outcome.remarks, *lingering]
-    return blueprint_result(session, rollout, remarks, verdict(params, session, outcome.plan))
+    head = verdict(params, session, outcome.plan, blueprint)
+    return blueprint_result(session, rollout, remarks, head)
 
 
 def hold_count(params: Options, session: Session) -> list[str]:
@@ -205,9 +206,10 @@ def copy_jars(session: Session, plan: SlicePlan) -> SlicePlan:
     return replace(plan, remarks=(*plan.remarks, *validate_with_jars(session, plan)))
 
 
-def verdict(params: Options, session: Session, plan: SlicePlan) -> str:
+def verdict(params: Options, session: Session, plan: SlicePlan, given: Blueprint | None) -> str:
+    """Say what has happened. The plan may have the id of an earlier version than ``given``."""
     if plan.changes:
-        name = plan.artifact or params["id"] or plan.id
+        name = plan.artifact or params["id"] or (given.id if given else plan.id)
         verb = "would be" if session.check_mode else "is"
         return summary(name, f"{verb} {DONE[plan.step]}", plan)
     if plan.artifact and session.actions and not session.check_mode:  # extra instances have gone

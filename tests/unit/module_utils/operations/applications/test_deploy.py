@@ -22,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    blueprint,
     deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
@@ -326,3 +327,12 @@ def test_bad_input(tmp_path, options, problem):
         error = failure(cluster, tmp_path, "1.0.0", **options)
         assert error.kind == "bad_input"
         assert problem in error.message
+
+
+def test_a_blueprint_that_replaces_an_earlier_id_is_named_as_in_its_file(tmp_path):
+    with members(tmp_path) as cluster:
+        for version in ("1.0.0", "1.1.0"):
+            release(cluster, tmp_path, version)
+        text = SHOP % ("1.1.0", "1.1.0") + "instances = 2\n"
+        result = run(blueprint, cluster, cluster.disks, check_mode=True, content=text)
+        assert result["msg"].startswith("org.example:shop:1.1.0 would be applied")

@@ -317,6 +317,17 @@ def test_what_was_saved_is_back_after_a_full_restart(full, tmp_path):
     assert "word" not in json.dumps([done, planned, back]) and b"word" not in b"".join(p.read_bytes() for p in (tmp_path / "s").rglob("*") if p.is_file())
 
 
+def test_a_restore_names_the_version_of_the_slices_not_of_the_first_id(full, tmp_path):
+    newer = CART.replace("1.0.0", "1.1.0")
+    full.post("n1", "/api/blueprint", TOML % (SHOP, newer, 2, 1))
+    full.wait(lambda: newer in str(full.get("n1", "/api/slices")), "the new version")
+    save(full, tmp_path / "s")
+    restart(full)
+    message = restore(full, tmp_path / "s", check_mode=True)["msg"]
+    assert "org.example:shop with slices 1.1.0" in message
+    assert SHOP not in message
+
+
 def test_what_is_not_supplied_is_refused_by_name(full, tmp_path):
     error = failing(save, full, tmp_path / "s", allow=[], overrides={})
     assert error.kind == "refused" and all(name in error.message for name in ("my.key", SHOP, APP, "aether_overrides", "aether_blueprint_files"))
