@@ -111,6 +111,7 @@ REMEDIES = {
     # Routes and topics
     "lost_routes": Remedy(SITE, on_rc4=FULL_RESTART),
     "unread_routes": BY_HAND,
+    "shared_route": DEPLOY,
     "unsubscribed": SITE_ON_APRIL,
     "misdirected": Remedy(RESTART),
     "unread_subscriptions": BY_HAND,

@@ -11,7 +11,7 @@ answers 404, although every instance is active (docs/product.md 6).
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..basics.errors import Data
@@ -117,7 +117,7 @@ class Routing:
         for loss in self.lost():
             members_by_loss.setdefault((loss.artifact, loss.routes), []).append(loss.member)
         sentences = [
-            f"Lost routes of {short(artifact)}: 404 on {', '.join(members)} for {_listed(routes)}."
+            f"Lost routes of {short(artifact)}: 404 on {', '.join(members)} for {listed(routes)}."
             for (artifact, routes), members in members_by_loss.items()
         ]
         for member, why in sorted(self.unread.items()):
@@ -137,7 +137,8 @@ class Routing:
         }
 
 
-def _listed(routes: tuple[str, ...]) -> str:
+def listed(routes: Sequence[str]) -> str:
+    """Name the first routes, and count the others."""
     named = ", ".join(routes[:MOST_NAMED])
     unnamed = len(routes) - MOST_NAMED
     return f"{named} and {unnamed} more" if unnamed > 0 else named

@@ -22,16 +22,27 @@ ANNOUNCED_WITHIN = 1.5
 REACHABLE_WITHIN = 10.0  # seconds after a change
 
 
-def read_routing(session: Session) -> Routing:
-    """Ask the members that were in sync at the last look."""
+def read_routes(session: Session) -> Routing:
+    """Ask the members that were in sync at the last look for their routes and topics."""
     look = session.last
-    if not (session.dialect.TOPOLOGY and look.layout.targets):
+    if not _shows_routes(session):
         return Routing()
     answers, unread = ask_members(session, look.reliable_ids, session.dialect.member_routes)
-    routing = with_delivery(session, routing_of(look, answers, unread))
+    return routing_of(look, answers, unread)
+
+
+def read_routing(session: Session) -> Routing:
+    """Read the routes, and what keeps messages from their subscribers."""
+    if not _shows_routes(session):
+        return Routing()
+    routing = with_delivery(session, read_routes(session))
     if not (routing.unreachable_slices() or routing.delivery.stale_calls or routing.unread):
         RepairLog(session.folder).note(INTACT)
     return routing
+
+
+def _shows_routes(session: Session) -> bool:
+    return bool(session.dialect.TOPOLOGY and session.last.layout.targets)
 
 
 def with_delivery(session: Session, routing: Routing) -> Routing:

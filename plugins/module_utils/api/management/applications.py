@@ -25,6 +25,7 @@ from .settings import without_notes
 
 MISSING = re.compile(r"Config section not found: ([\w.-]+)")
 MOST_ROUTES = 10_000
+MOST_EDGES = 10 * MOST_ROUTES
 
 
 class Applications(Events):
@@ -64,11 +65,9 @@ class Applications(Events):
 
     def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
         """Read the member's table, and its slices' routes and topics. Raises EndpointTrouble."""
-        entries = read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES)
-        of_slices = {
-            artifact: frozenset(map(_route_of, labels))
-            for artifact, labels in _labels(entries, "ENDPOINT").items()
-        }
+        topology = read(client, endpoint, self.TOPOLOGY)
+        entries = topology.objects("nodes", MOST_ROUTES)
+        of_slices = _routes_of_slices(entries, topology.objects("edges", MOST_EDGES))
         table = self.route_table(client, endpoint)
         subscribers = _labels(entries, "TOPIC_SUB")
         return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
@@ -126,6 +125,21 @@ def _labels(topology: list[Fields], kind: str) -> dict[str, frozenset[str]]:
             artifact = entry.artifact("sliceArtifact")
             labels[artifact] = labels.get(artifact, frozenset()) | {entry.text("label")}
     return labels
+
+
+def _routes_of_slices(entries: list[Fields], edges: list[Fields]) -> dict[str, frozenset[str]]:
+    """List the routes of each slice.
+
+    A route of several slices has one entry, which names the first. Only its edges show the others.
+    """
+    labels = _labels(entries, "ENDPOINT")
+    endpoints = {e.text("id"): e.text("label") for e in entries if e.text("type") == "ENDPOINT"}
+    slices = {entry.text("id"): entry for entry in entries if entry.text("type") == "SLICE"}
+    for edge in edges:
+        if edge.text("from") in endpoints and edge.text("to") in slices:
+            artifact = slices[edge.text("to")].artifact("sliceArtifact")
+            labels[artifact] = labels.get(artifact, frozenset()) | {endpoints[edge.text("from")]}
+    return {artifact: frozenset(map(_route_of, names)) for artifact, names in labels.items()}
 
 
 def _route_of(label: str) -> str:

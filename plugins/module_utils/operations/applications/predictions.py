@@ -17,9 +17,11 @@ from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
 from ...cluster.needs import Manifest
 from ...cluster.new_version import NewVersion, topics_of
+from ...cluster.shared_routes import taken_routes
 from ...cluster.slice_plan import SlicePlan
 from ...host.jars.slice_jar import UnfitJar, read_slice
 from ..heap import heap_warnings
+from ..routes import read_routes
 from .jars import Jars
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
@@ -77,6 +79,10 @@ def predict(
     findings = [*version.lost_routes(), *rules.unfit_slices(new.values(), active)]
     findings += heap_warnings(jars.session, new.values(), plan.counts, plan.gone)
     remarks = list(version.differences())
+    if any(manifest.routes for manifest in new.values()):
+        served = read_routes(jars.session).routes
+        staying = {artifact: served[artifact] for artifact in served.keys() - set(plan.gone)}
+        remarks += taken_routes(new.values(), staying, plan.documents)
     if has_clients:
         replaced = [manifests[a] for a in previous if a in plan.leaving and a in manifests]
         remarks += rules.lost_messages(topics_of(replaced))

@@ -21,6 +21,7 @@ from ...cluster.placement import given_up, not_activated, unsettled
 from ...cluster.remedies import play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...cluster.routes import Routing
+from ...cluster.shared_routes import describe_shared_routes
 from ...cluster.stale_entries import BLOCKED, Place
 from ...saving.keepers import Report, is_saved
 
@@ -214,6 +215,7 @@ def of_routes(routing: Routing) -> list[ToFix]:
     sentences_by_code = {
         "lost_routes": replace(routing, unread={}).route_problems(),
         "unread_routes": Routing(unread=routing.unread).route_problems(),
+        "shared_route": describe_shared_routes(routing.routes),
         "unsubscribed": delivery.repairable_problems(),
         "misdirected": delivery.publisher_problems(),
         "unread_subscriptions": delivery.unknowns(),

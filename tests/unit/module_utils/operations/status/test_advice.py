@@ -65,6 +65,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from simnode.testing import free_ports
 from support.clusters.routed import artifact, blueprint
 from support.clusters.subscribers import connect, leave_override, unload_unnoticed
+from support.files.slice_jars import slice_jar
 from support.hosts.compared_hosts import OLDER, TOML, UNIT, drop_in
 from support.plays import advice_on_hosts
 from support.plays.advice_cases import Cases
@@ -696,6 +697,20 @@ def damaged_note(april):
 def routes_erased(april):
     april.cluster.lose_routes()
     yield
+
+
+@case("shared_route")
+@case("shared_route", standby=True)
+def second_application_with_one_route(april):
+    for name, node in april.cluster.nodes.items():
+        node.settings.local = april.disks.folders[name].path
+        for version, paths in {"1.0.0": ["/basket", "/cart"], "1.1.0": ["/basket"]}.items():
+            basket = artifact("basket", version)
+            declared = [("GET", path, "public") for path in paths]
+            slice_jar(april.jar_on(name, basket), basket, routes=declared)
+    april.cluster.deploy("outlet", basket=3)
+    yield
+    april.file.write_text(blueprint("outlet", "1.1.0", basket=3))
 
 
 @case("unsubscribed", **TOPICS)

@@ -1,0 +1,46 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The playbooks for applications, run as their messages advise."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from support.clusters.routed import artifact, blueprint
+from support.files.slice_jars import slice_jar
+
+pytestmark = pytest.mark.processes
+QUICK = ["-e", "aether_min_healthy_time=0.1"]
+
+
+@pytest.fixture(name="hosts")
+def hosts_that_read_their_disks(empty_hosts):
+    empty_hosts.form()
+    for name, node in empty_hosts.cluster.nodes.items():
+        node.settings.local = str(empty_hosts[name].path("/var/lib/aether/repository"))
+    return empty_hosts
+
+
+def build(folder: Path, application: str, name: str, *paths: str) -> str:
+    """Write an application of one slice. Returns the option that names it."""
+    slice_jar(folder / f"{name}.jar", artifact(name), routes=[("GET", p, "public") for p in paths])
+    file = folder / f"{application}.toml"
+    file.write_text(blueprint(application, **{name: 3}))
+    return f"aether_blueprint={file}"
+
+
+def words(run) -> str:
+    return " ".join(run.output.split())
+
+
+def test_a_taken_route_is_a_warning(hosts):
+    shop = build(hosts.folder, "shop", "cart", "/cart/count")
+    outlet = build(hosts.folder, "outlet", "basket", "/cart/count", "/basket/count")
+    assert hosts.run("pragmatica.aether.deploy", "-e", shop, *QUICK).code == 0
+    second = hosts.run("pragmatica.aether.deploy", "-e", outlet, *QUICK)
+    assert second.code == 0
+    assert "cart of the running application org.example:shop share GET /cart/count" in words(second)
+    assert "org.example:cart share GET /cart/count" in words(hosts.run("pragmatica.aether.status"))
