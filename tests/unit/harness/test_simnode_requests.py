@@ -41,6 +41,26 @@ def test_an_operator_applies_a_blueprint_only_in_a_jar(tmp_path):
         assert "missing META-INF/blueprint.toml" in deploy(cluster, b"no archive")["error"]
 
 
+def test_an_upload_with_an_older_stamp_is_dropped_without_an_error(tmp_path):
+    with SimCluster(3) as cluster:
+        cluster.start_all()
+        cluster.nodes["n1"].settings.repositories = ["local"]
+        for count, clock_ahead in ((2, 0), (3, -2)):
+            cluster.set("n1", clock_ahead=clock_ahead)
+            jar = blueprint_jar(tmp_path / "carrier.jar", blueprint("shop", cart=count))
+            deploy(cluster, jar.read_bytes())
+        assert cluster.nodes["n1"].store.get("target/" + artifact("cart"))["instances"] == 2
+
+
+@pytest.mark.parametrize(("running", "fewest", "most"), [(4, 40, 40), (3, 5, 20)])
+def test_uploads_fail_through_a_member_whose_peers_have_never_run(running, fewest, most):
+    with SimCluster(5, time_factor=0.04) as cluster:
+        cluster.start_all(cluster.ids[:running], peers=cluster.ids)
+        paths = [f"/repository/org/example/a{n}/1.0.0/a{n}-1.0.0.jar" for n in range(40)]
+        statuses = [cluster.request("PUT", "n1", path, path.encode())[0] for path in paths]
+        assert fewest <= statuses.count(201) <= most
+
+
 def test_a_slice_that_is_only_called_is_a_dependency(tmp_path):
     with SimCluster(3) as cluster:
         cluster.start_all(toml=with_application)

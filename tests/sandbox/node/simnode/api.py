@@ -476,14 +476,28 @@ class Api:
         if len(request.body) <= KEPT:
             entry["bytes"] = base64.b64encode(request.body).decode()
         repository = self.node.repository
-        if entry["sha1"] not in repository.failed:
-            entry["in"] = repository.holders(name, entry["sha1"], entry["size"])
-            try:
-                await self.write({"artifact/" + name: entry})
-            except Failure:
-                repository.failed.add(entry["sha1"])
-                raise
+        if entry["sha1"] in repository.failed or repository.is_outdated(name, entry["at"]):
+            return Response(201, "", "text/plain")
+        entry["in"] = repository.holders(name, entry["sha1"], entry["size"])
+        try:
+            await self.write_to_owners(entry["sha1"])
+        except Failure:
+            repository.failed.add(entry["sha1"])
+            raise
+        await self.write_to_owners(name)
+        try:
+            await self.write({"artifact/" + name: entry})
+        except Failure:
+            repository.failed.add(entry["sha1"])
+            raise
+        await self.write_to_owners(name.rpartition(":")[0])  # the list of its versions
         return Response(201, "", "text/plain")
+
+    async def write_to_owners(self, key):
+        """Fail after the timeout if too few owners of a key of the repository answer."""
+        if not self.node.repository.reaches_owners(key):
+            await asyncio.sleep(self.node.t(WRITE_TIMEOUT))
+            raise Failure("Promise timed out after %dms" % (WRITE_TIMEOUT * 1000))
 
     def known_artifact(self, group, artifact, version):
         name = "%s:%s:%s" % (group.replace("/", "."), artifact, version)

@@ -12,11 +12,13 @@ restarts is never filled again.
 from __future__ import annotations
 
 import base64
+import hashlib
 import io
 from pathlib import Path
 from typing import Any
 
 TOO_LARGE = 10 * 2**20  # bytes; such an upload reaches no other member
+OWNERS = 3  # of each key of an upload, of which a majority must answer
 
 
 class Repository:
@@ -115,6 +117,22 @@ class Repository:
         if known is not None and known["sha1"] == sha1 and self.node.inc in known["in"]:
             return known["in"]
         return self._running() if size < TOO_LARGE else [self.node.inc]
+
+    def is_outdated(self, name: str, at: int) -> bool:
+        """Tell whether the owners drop an upload, because the stored one has a later stamp."""
+        known = self.get(name)
+        return known is not None and known["at"] > at
+
+    def reaches_owners(self, key: str) -> bool:
+        """Tell whether enough owners of a key answer this node.
+
+        It takes them from its peer list, less the nodes that it has seen leave.
+        """
+        node = self.node
+        answering = {node.id, *node.links}
+        ring = answering.union(node.settings.peers.keys() - node.network.forgotten)
+        owners = sorted(ring, key=lambda peer: hashlib.sha256(f"{peer} {key}".encode()).digest())
+        return len(set(owners[:OWNERS]) - answering) <= OWNERS // 2
 
     def _running(self) -> list[str]:
         return [self.node.inc] + [link.inc for link in self.node.links.values() if link.open]
