@@ -255,16 +255,17 @@ class Client:
         path: str,
         body: Any,
         took_effect: Callable[[], bool],
+        tries: int = WRITE_TRIES,
     ) -> Answer:
         """Send a write. After an error, send it again only if it had no effect.
 
-        Raises EndpointTrouble with the last error if there is no effect after three tries, and
+        Raises EndpointTrouble with the last error if there is no effect after all tries, and
         ReceiverVanished at once.
         """
         if not self.allow_writes:
             text = "The write %s %s was refused in check mode. Nothing was sent."
             raise AetherError("write_in_check_mode", text % (method, path))
-        for attempt in range(WRITE_TRIES):
+        for attempt in range(tries):
             try:
                 answer = self.probe(endpoint, method, path, body)
                 if answer.status < 400:

@@ -89,6 +89,7 @@ class Session(ABC):
     entries: Entries = field(default_factory=Entries)
     places: dict[str, str] = field(default_factory=dict)
     owner: object = None
+    key_objections: dict[str, str] = field(default_factory=dict)  # by role; empty if the key has it
 
     def __post_init__(self) -> None:
         given = self.params.get

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
-from ..api.client import Answer, EndpointTrouble, ReceiverVanished, Write
+from ..api.client import WRITE_TRIES, Answer, EndpointTrouble, ReceiverVanished, Write
 from ..basics.causes import explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
@@ -35,6 +35,7 @@ class WriteFailed(AetherError):
 
     said = ""
     status = 0  # of HTTP
+    is_unauthorized = False
 
     @property
     def lacks_artifact(self) -> bool:
@@ -109,16 +110,29 @@ def ask_each(
 
 
 def key_refusals(role: str, session: Session) -> list[Finding]:
-    """Refuse an API key without ``role`` (one of KEY_ROLES) before the first change."""
-    asked = [v.id for v in session.last.answering if v.ready]
+    """Refuse an API key without ``role`` (one of KEY_ROLES) before the first change.
+
+    A task asks once for each role, because Aether writes each denial into its audit log.
+    """
     can_tell = session.params.get("api_key") and session.dialect.SHOWS_STATE
-    if role == KEY_ROLES[0] or not can_tell or not asked:
+    if role == KEY_ROLES[0] or not can_tell:
         return []
-    said = ""
-    with suppress(EndpointTrouble):  # the checks before each step report it
-        said = session.ask(asked[0], session.dialect.may, role)
-    text = "The API key does not have the role %s: %s answers '%s'. Set aether_api_key to another."
-    return [Finding("key", text % (role, asked[0], said))] if said else []
+    if role not in session.key_objections:
+        _ask_for_role(session, role)
+    objection = session.key_objections.get(role)
+    if not objection:
+        return []
+    lack = f"The API key does not have the role {role}: {objection}."
+    return [Finding("key", f"{lack} Set aether_api_key to another.")]
+
+
+def _ask_for_role(session: Session, role: str) -> None:
+    """Note the first answer. If no member answers, the checks before each step report that."""
+    for member in (view.id for view in session.last.answering if view.ready):
+        with suppress(EndpointTrouble):
+            said = session.ask(member, session.dialect.may, role)
+            session.key_objections[role] = f"{member} answers '{said}'" if said else ""
+            return
 
 
 def accepts_writes(session: Session, member: str) -> bool | None:
@@ -171,13 +185,14 @@ def write_through(
     believe: bool = True,
     only: str = "",
     last: str = "",
+    tries: int = WRITE_TRIES,
 ) -> Answer:
     """Send ``request``. In check mode only list it. Raises AetherError (``write_failed``).
 
     ``took_effect`` looks again, so the second try goes to a member that still answers.
     ``believe``: False if a member may accept the request without an effect.
     ``only``: the member that must take it; by default the leader, then others. ``last``: the member
-    that is asked after all others.
+    that is asked after all others. ``tries``: for each member.
     """
     method, path, body = request
     tried: list[str] = []
@@ -191,9 +206,10 @@ def write_through(
         is_final = bool(only) or len(tried) > 1
         said = ""
         status = 0
+        is_unauthorized = False
         try:
             endpoint = session.endpoint_of(through)
-            answer = session.client.write(endpoint, method, path, body, took_effect)
+            answer = session.client.write(endpoint, method, path, body, took_effect, tries)
             trouble = session.dialect.said_no(answer)
             is_final |= bool(trouble)
             if not trouble and believe or took_effect():
@@ -202,6 +218,7 @@ def write_through(
             trouble = error.trouble.text
             said = error.said
             status = error.status
+            is_unauthorized = error.trouble.kind == "unauthorized"
             is_final |= _is_final(error)
         if is_final or not set(session.last.reliable_ids) - set(tried):
             text = "%s %s on %s did not take effect: %s"
@@ -214,6 +231,7 @@ def write_through(
             failure = WriteFailed("write_failed" if trouble else "not_stored", text, **action)
             failure.said = said
             failure.status = status
+            failure.is_unauthorized = is_unauthorized
             raise failure
 
 

@@ -129,7 +129,7 @@ class Executor(executor.Executor):
     def _send_blueprint(
         self, blueprint: Blueprint, why: str, took_effect: Callable[[], bool]
     ) -> Answer:
-        return send_blueprint(self.session, blueprint.id, blueprint.text, why, took_effect)
+        return send_blueprint(self.session, blueprint.text, why, took_effect)
 
     def _observe(self) -> Look:
         """Also repair the routes of the slices that run on."""

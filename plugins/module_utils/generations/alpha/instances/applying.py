@@ -9,7 +9,6 @@ A rejected write raises AetherError with Aether's reason. Only the caller knows 
 
 from __future__ import annotations
 
-import hashlib
 import io
 import os
 import time
@@ -18,9 +17,10 @@ from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from ....api.client import Answer
+from ....api.client import WRITE_TRIES, Answer
 from ....basics.causes import once_each
 from ....basics.errors import AetherError
+from ....basics.names import base
 from ....basics.waiting import SOON, Polled
 from ....cluster.blueprint_text import noted_defaults
 from ....cluster.blueprints import Blueprint, Document, with_counts
@@ -35,6 +35,7 @@ from ....operations.applications.released import (
     read_documents,
 )
 from ....operations.session import Session
+from ....operations.step_log import StepLog
 from ....operations.via_leader import WriteFailed, able, key_refusals, write_through
 
 # Both in seconds.
@@ -42,6 +43,7 @@ TAKEN_AFTER = 1.0  # until the leader has written the counts of a blueprint; no 
 SHOWN_WITHIN = 15.0  # for a new minimum
 
 MOST_CARRIERS = 2  # members through which an upload is tried
+MOST_NAMES = 6  # for each of them. With three of five peers, about one name in four works
 
 
 def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) -> list[str]:
@@ -130,22 +132,30 @@ def restore_blueprints(
 
 
 def send_blueprint(
-    session: Session, identity: str, text: str, why: str, took_effect: Callable[[], bool]
+    session: Session,
+    text: str,
+    why: str,
+    took_effect: Callable[[], bool],
+    tries: int = WRITE_TRIES,
 ) -> Answer:
-    """Send a blueprint with the requests that the API key's role allows (docs/product.md 7)."""
+    """Send a blueprint with the requests that the API key's role allows (docs/product.md 7).
+
+    ``tries``: for each member.
+    """
     if not key_refusals("ADMIN", session):
-        return write_through(session, session.dialect.apply(text), why, took_effect)
-    # Aether cannot delete an upload, so each blueprint has one name, which no slice can have.
-    digest = hashlib.sha256(identity.encode()).hexdigest()[:16]
-    carrier = f"pragmatica.aether:blueprint-{digest}:1.0.0"
+        try:
+            request = session.dialect.apply(text)
+            return write_through(session, request, why, took_effect, tries=tries)
+        except WriteFailed as error:
+            if not (error.is_unauthorized and session.params.get("api_key")):
+                raise
+            session.key_objections["ADMIN"] = f"{error.data['node']} refuses a blueprint"
 
     def send_through(member: str) -> Answer:
-        upload = session.dialect.store(f"{carrier}:blueprint", _as_jar(text))
-        write_through(session, upload, why, lambda: False, only=member)
-        deployment = session.dialect.deploy(carrier)
-        return write_through(session, deployment, why, took_effect, only=member)
+        deployment = session.dialect.deploy(_upload(session, member, text, why))
+        return write_through(session, deployment, why, took_effect, only=member, tries=tries)
 
-    *first_members, last_member = able(session)[:MOST_CARRIERS]
+    *first_members, last_member = _by_missing_peers(session)[:MOST_CARRIERS]
     for member in first_members:
         with suppress(WriteFailed):  # an upload can fail on one member alone
             return send_through(member)
@@ -153,14 +163,49 @@ def send_blueprint(
 
 
 def keep_from_removal(session: Session, identity: str, text: str) -> None:
-    """Apply a blueprint a second time, right after the first.
+    """Apply a blueprint a second time, right after the first. Warns if no member takes it.
 
     After a failure, the product goes back to the blueprint that was starting before. That is the
-    same one now, so it removes nothing. An error does no harm: the first one counts.
+    same one now, so it removes nothing. No view shows the difference, so only a success counts.
     """
     why = "once more, so that a lost race does not remove it"
-    with suppress(AetherError):
-        send_blueprint(session, identity, text, why, lambda: True)
+    try:
+        send_blueprint(session, text, why, lambda: False, tries=1)
+    except AetherError as error:
+        warning = (
+            f"Aether may remove {base(identity)} if one of its instances fails to start, because"
+            f" no member has accepted its blueprint a second time. Run status afterwards. {error}"
+        )
+        session.say(f"Warning: {warning}")
+        StepLog(session.folder).note_warning(warning)
+
+
+def _by_missing_peers(session: Session) -> list[str]:
+    """List the reliable members, those with all their peers first: uploads need the peers."""
+    missing = {view.id: len(view.core_nodes - view.peers) for view in session.last.reliable}
+    return sorted(able(session), key=missing.__getitem__)
+
+
+def _upload(session: Session, member: str, text: str, why: str) -> str:
+    """Upload a blueprint as a JAR, and return its coordinates. Raises WriteFailed.
+
+    Each try has a new name. A name that has failed would fail again, and one that has worked may
+    keep its first content (docs/product.md 6).
+    """
+
+    def upload_once() -> str:
+        carrier = f"pragmatica.aether:blueprint-{os.urandom(8).hex()}:1.0.0"
+        request = session.dialect.store(f"{carrier}:blueprint", _as_jar(text))
+        write_through(session, request, why, lambda: False, only=member, tries=1)
+        return carrier
+
+    for _try in range(MOST_NAMES - 1):
+        try:
+            return upload_once()
+        except WriteFailed as error:
+            if error.is_unauthorized:
+                raise
+    return upload_once()
 
 
 def _stays_as_written(session: Session, document: Document) -> bool:
@@ -185,7 +230,7 @@ def _apply(session: Session, document: Document, numbers: Numbers, why: str) -> 
         return
     blueprint = _with_numbers(former.blueprint, numbers)
     shown = session.last.layout.minimums
-    send_blueprint(session, blueprint.id, blueprint.text, why, lambda: False)
+    send_blueprint(session, blueprint.text, why, lambda: False)
     if blueprint != former.blueprint:
         keep_file(session, blueprint.id, blueprint.text)
     keep_from_removal(session, blueprint.id, blueprint.text)
