@@ -118,6 +118,30 @@ def wanted(
     )
 
 
+def idle_stand_ins(shown: State, saved: State, active: Collection[str] | None) -> list[Kept]:
+    """Find the unsaved copies that a deployment has made of applications that run themselves.
+
+    ``active``: artifacts with an active instance. None if no member can tell.
+    """
+    runs = [b for b in shown.blueprints if active is None or b.own <= set(active)]
+    running = replace(shown, blueprints=tuple(runs))
+    unsaved = [b for b in shown.blueprints if b.id not in {kept.id for kept in saved.blueprints}]
+    return [blueprint for blueprint in unsaved if _is_new_stand_in(blueprint, running, State())]
+
+
+def without_blueprints(state: State, blueprints: Collection[Kept]) -> State:
+    """Take these blueprints out of a state, with the counts of their slices and their files."""
+    slices = {artifact for blueprint in blueprints for artifact in blueprint.own}
+    notes = {note_of(blueprint.id) for blueprint in blueprints}
+    counts = {a: count for a, count in (state.counts or {}).items() if a not in slices}
+    return replace(
+        state,
+        blueprints=tuple(kept for kept in state.blueprints if kept not in blueprints),
+        counts=None if state.counts is None else counts,
+        overrides={key: value for key, value in state.overrides.items() if key not in notes},
+    )
+
+
 def has_run(blueprint: Kept, saved: State, active: Collection[str]) -> bool:
     own = blueprint.own
     return own <= set(active) or any(

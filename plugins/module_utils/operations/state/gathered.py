@@ -36,6 +36,7 @@ from ...saving.blueprint_files import after_rollbacks, from_note, note_of, text_
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
+from ...saving.wanted_state import idle_stand_ins, without_blueprints
 from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
@@ -65,6 +66,7 @@ class Gathered:
     ``before``: a saved state, whose artifacts are looked for, too. ``difference``: to that one.
     ``unreadable``: artifact -> error. ``removed``: sentences about blueprints that the product has
     removed. ``without_jar``: artifacts for which ``find_jars`` has found nothing.
+    ``stand_ins``: ids of the copies that serve during a deployment, which ``state`` leaves out.
     """
 
     def __init__(self, session: Session, look: Look):
@@ -72,18 +74,25 @@ class Gathered:
         self.defaults = DEFAULT_THRESHOLDS
         self.removed: list[str] = []
         self.without_jar: list[str] = []
+        self.stand_ins: list[str] = []
         self._jars: Jars | None = None
         self._hides_tasks = False
 
     @classmethod
     def read(
-        cls, session: Session, look: Look, source: str = "", before: Saved | None = None
+        cls,
+        session: Session,
+        look: Look,
+        source: str = "",
+        before: Saved | None = None,
+        with_stand_ins: bool = False,
     ) -> Gathered:
+        """``with_stand_ins``: for a keeper, which decides about them by its own saved state."""
         gathered = cls(session, look)
-        gathered._ask_members(source, before)
+        gathered._ask_members(source, before, with_stand_ins)
         return gathered
 
-    def _ask_members(self, source: str, before: Saved | None) -> None:
+    def _ask_members(self, source: str, before: Saved | None, with_stand_ins: bool) -> None:
         session = self.session
         look = self.look
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
@@ -91,6 +100,8 @@ class Gathered:
         told = self.told if source else self._with_leaders_numbers()
         self.agreed = agreement(told, self.defaults, source, look.healthy, look.needed)
         self.agreed = replace(self.agreed, state=self._as_released(self.agreed.state))
+        if not with_stand_ins:
+            self._leave_out_stand_ins(before.state if before else State())
         former = before.state.artifacts if before else ()
         names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
@@ -102,6 +113,13 @@ class Gathered:
             on_disks = {("artifact", name) for name in self._not_uploaded(before.state)}
             now = self.since(before.state)
             self.difference = difference(before.state, now, self.defaults, before.lost | on_disks)
+
+    def _leave_out_stand_ins(self, before: State) -> None:
+        layout = self.look.layout
+        active = [a for a in layout.targets if layout.active(a)] if self.look.reliable else None
+        copies = idle_stand_ins(self.agreed.state, before, active)
+        self.stand_ins = [blueprint.id for blueprint in copies]
+        self.agreed = replace(self.agreed, state=without_blueprints(self.agreed.state, copies))
 
     def _with_leaders_numbers(self) -> Mapping[str, State]:
         """What each member shows. Where no majority agrees on the numbers, the leader's count."""
@@ -279,6 +297,10 @@ class Gathered:
             "%s shows something else: %s."
             % (", ".join(other["members"]), "; ".join(other["difference"]))
             for other in self.agreed.others
+        ]
+        others += [
+            f"{identity} is left out: it is a copy that only serves during a deployment."
+            for identity in self.stand_ins
         ]
         if self._hides_tasks:
             others.append("The API does not list scheduled tasks, so their pauses are unknown.")
