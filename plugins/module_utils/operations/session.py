@@ -32,7 +32,7 @@ from ..basics.waiting import LONGEST_PAUSE, Polled, Purpose, Waited, wait_until
 from ..cluster.entries import Entries
 from ..cluster.failures import Event
 from ..cluster.look import Look, separate_clusters
-from ..cluster.model import Trouble, View, without_passive
+from ..cluster.model import ON_DUTY, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
 from .disks import Disks
 from .generation import Generation, SliceRules, Slices
@@ -89,6 +89,7 @@ class Session(ABC):
     entries: Entries = field(default_factory=Entries)
     places: dict[str, str] = field(default_factory=dict)
     owner: object = None
+    returning: frozenset[str] = frozenset()  # members that a dry run takes for being on duty
     key_objections: dict[str, str] = field(default_factory=dict)  # by role; empty if the key has it
 
     def __post_init__(self) -> None:
@@ -251,6 +252,7 @@ class Session(ABC):
         """A look with these views, one for each endpoint."""
         ids = self.members or tuple(sorted({self.sought, *(v.node_id or "" for v in views)} - {""}))
         views = without_passive(self.entries.corrected(views), ids)
+        views = [_with_on_duty(view, self.returning) for view in views]
         look = Look(ids, tuple(views), self.dialect.NAME, self.retired, presumes=self.presumes)
         look = look.with_disk_lists(self.disk_lists)
         if self.history:
@@ -345,6 +347,11 @@ def refuse_out_of_reach(look: Look) -> None:
             " ssh, and whether the hosts are on."
         )
         raise AetherError("out_of_reach", text % reasons[0])
+
+
+def _with_on_duty(view: View, members: frozenset[str]) -> View:
+    states = dict.fromkeys(members.intersection(view.lifecycle), ON_DUTY)
+    return replace(view, lifecycle={**view.lifecycle, **states}) if states else view
 
 
 def common_result(

@@ -20,6 +20,7 @@ class StepLog:
         self._done = RunLog(folder, "steps")
         self._warnings = RunLog(folder, "warnings")
         self._stuck = RunLog(folder, "stuck")
+        self._returns = RunLog(folder, "returns")
 
     def note_done(self, step: Step) -> None:
         self._done.append([step.host, step.action])
@@ -41,6 +42,13 @@ class StepLog:
     def warnings(self, since: float) -> list[str]:
         sentences = [sentence for _moment, sentence in self._warnings.entries(since)]
         return [f"Warning: {sentence}" for sentence in dict.fromkeys(sentences)]
+
+    def note_dry_return(self, member: str) -> None:
+        """Note that a task of a dry run would have put the member back on duty."""
+        self._returns.append(member)
+
+    def dry_returns(self) -> frozenset[str]:
+        return frozenset(member for _moment, member in self._returns.entries(since=0))
 
     def note_stuck_drain(self, is_stuck: bool) -> None:
         """Note that a drain is stuck, or with False that another step begins."""

@@ -27,6 +27,7 @@ from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
 from .planning import (
     as_successor,
+    first_look,
     plan_blueprint,
     plan_deletion,
     plan_scaling,
@@ -108,7 +109,7 @@ def run(params: Options, session: Session) -> Data:
         remarks += warnings
         text = " ".join(["The options are valid.", *remarks])
         return common_result(session, look, msg=text, remarks=remarks)
-    session.look()
+    first_look(session)
     if not (blueprint or params["artifact"] or params["id"]):
         return apply_exactly(session, rule, policy_of(params), params["rollback_on_failure"])
     return change_slices(params, session, blueprint, remarks)

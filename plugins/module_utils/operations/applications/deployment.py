@@ -30,7 +30,7 @@ from .count_plan import rule_of, with_ruled_counts
 from .jar_plan import plan_jars
 from .jars import Jars, unlisted_members
 from .messages import refused
-from .planning import as_successor, plan_blueprint
+from .planning import as_successor, first_look, plan_blueprint
 from .predictions import predict, refusals_and_warnings
 from .released import read_documents
 
@@ -78,7 +78,7 @@ def _plan(params: Options, session: Session) -> Deployment:
     build = read_build(Path(params["src"]), folders, lambda: session.dialect.FLOOR)
     lack = "does not accept whole blueprints. Use scale_slices."
     session.require(session.dialect.CAN_APPLY, lack)
-    look = session.look()
+    look = first_look(session)
     documents = read_documents(session)
     running, blueprint = as_successor(session, build.blueprint, documents)
     blueprint, policy, of_counts = with_ruled_counts(session, rule, blueprint, _policy_of(params))

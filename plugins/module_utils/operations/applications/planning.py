@@ -18,14 +18,22 @@ from ...basics.names import base
 from ...cluster.blueprint_text import undecided_minimums
 from ...cluster.blueprints import Blueprint, Document, Slice
 from ...cluster.failures import removed_by_product
-from ...cluster.look import Layout
+from ...cluster.look import Layout, Look
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import Policy, SlicePlan, plan_apply, plan_delete, plan_scale
 from ...cluster.succession import running_version, with_id
 from ..session import Session
+from ..step_log import StepLog
 from ..via_leader import ask, key_refusals, nobody_answers
 from .messages import refused
 from .released import Record, noted_file, read_documents, read_held_slices
+
+
+def first_look(session: Session) -> Look:
+    """Ask the members. A dry run sees them as the earlier tasks of its run would have left them."""
+    if session.check_mode:
+        session.returning = StepLog(session.folder).dry_returns()
+    return session.look()
 
 
 def layout_of(session: Session) -> Layout:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ...basics.errors import Data, Options
 from ...cluster.drain_plan import ALLOWABLE
 from ..session import Session
+from ..step_log import StepLog
 from .quorum_check import refuse_empty_name, refuse_strangers
 
 ARGUMENT_SPEC: Data = {
@@ -28,4 +29,16 @@ def run(params: Options, session: Session) -> Data:
     if params["state"] != "settled":
         refuse_empty_name(params["name"])
         refuse_strangers(session, params["name"])
-    return session.generation.members.drain(params, session)
+    result = session.generation.members.drain(params, session)
+    if session.check_mode and session.dialect.CAN_ACTIVATE:
+        _note_returns(session)
+    return result
+
+
+def _note_returns(session: Session) -> None:
+    """Tell the later tasks of a dry run which members would be on duty again."""
+    listed = {action["path"] for action in session.actions}
+    for member in session.last.ids:
+        _method, path, _body = session.dialect.activate(member)
+        if path in listed:
+            StepLog(session.folder).note_dry_return(member)

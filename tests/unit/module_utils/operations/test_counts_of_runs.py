@@ -192,8 +192,7 @@ def test_a_change_ends_with_the_wanted_counts(tmp_path, name, role, beginning):
         outcomes.assert_no_write_since(before)
         refusal = refusal_of(change.play, plays)
 
-        if beginning is not killed:  # else the run undoes that drain before it plans
-            assert bool(dry_refusal) == bool(refusal), dry_refusal or refusal
+        assert bool(dry_refusal) == bool(refusal), dry_refusal or refusal
         if beginning is held and name in WITHOUT_ROOM:
             assert refusal
         elif refusal:
