@@ -35,6 +35,10 @@ options:
     type: bool
     default: false
     version_added: 0.10.0
+  required:
+    description: With O(new), fail if the balancers that check the member do not use it. Otherwise only warn.
+    type: bool
+    default: true
   notes:
     description: With V(out), what the same visit writes first, as C(_aether_notes) takes it.
     type: list

@@ -88,6 +88,7 @@ class MemberStep(Step):
     restores_counts_among: tuple[str, ...] = ()  # the members to ask; empty if counts stay lowered
     returns_to_balancer: bool = False
     waits_for_balancer: bool = False
+    requires_traffic: bool = True  # the step of a new member fails if that wait does
     quorum_after: tuple[str, ...] = ()
 
     # For a run that resumes

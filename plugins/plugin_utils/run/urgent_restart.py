@@ -45,9 +45,12 @@ def _preparation(step: MemberStep) -> MemberStep:
 
 
 def _start(step: MemberStep) -> MemberStep:
-    """End as soon as the node is in sync. The next step checks the quorum before its stop."""
+    """Begin without a pause, because one member serves alone, and end when the node is in sync.
+
+    The next step checks the quorum before its stop.
+    """
     noted = step.unfinished_at_start if step.after_hook else ""
-    step = replace(step, graceful=None, quorum_after=(), unfinished_at_start=noted)
+    step = replace(step, graceful=None, waits=False, quorum_after=(), unfinished_at_start=noted)
     return _without_return(replace(step, leaves_balancer=False, leaves_during_drain=False))
 
 
@@ -56,8 +59,12 @@ def _restart(step: MemberStep) -> MemberStep:
 
 
 def _completion(step: MemberStep) -> MemberStep:
-    """Start the keeper, run the after-hook, and enter the load balancer."""
-    return replace(_without_leaving(step), waits=False, restores_counts_among=())
+    """Start the keeper, run the after-hook, and enter the load balancer.
+
+    A member that cuts the node off may be why its health check fails, so that restart must follow.
+    """
+    step = replace(step, waits=False, requires_traffic=not step.precedes_stop)
+    return replace(_without_leaving(step), restores_counts_among=())
 
 
 def _without_leaving(step: MemberStep) -> MemberStep:

@@ -27,6 +27,7 @@
     graceful: "{{ aether__member_step.graceful }}"
     wait: "{{ aether__member_step.waits_for_balancer }}"
     new: "{{ aether__member_step.starts_keeper }}"
+    required: "{{ aether__member_step.requires_traffic }}"
   when: aether__member_step.returns_to_balancer
 
 - name: Remove the note of the unfinished step, except what this run cannot finish

@@ -19,11 +19,12 @@ from ...cluster.balancers import Balancer, Records, are_all_out, expected_on
 from ...cluster.member_step import Graceful
 from ...saving import stored
 from ..session import Session
+from ..step_log import StepLog
 from .health_checks import HealthChecks
 
 ARGUMENT_SPEC = {
     **required(name="str", graceful="dict"),
-    **options(state=("out", "in"), wait=True, new=False),
+    **options(state=("out", "in"), wait=True, new=False, required=True),
     **options("dict", notes=[]),
 }
 STAYS_IN = ("last_in_balancer", "not_in_balancer")  # codes with which leaving is refused
@@ -41,7 +42,7 @@ def run(params: Options, session: Session) -> Data:
         return {"changed": True}
     changed = place.remove_mark()
     if params["wait"] and params["new"]:
-        place.wait_for_first_traffic()
+        place.wait_for_first_traffic(params["required"])
     elif params["wait"]:
         place.wait_for_traffic()
     return {"changed": changed}
@@ -156,19 +157,29 @@ class PlaceInBalancer:
             self._require_traffic({self._member: list(expected.values())}, outcome)
             self._session.say(f"{self._member} is back in the load balancer.")
 
-    def wait_for_first_traffic(self) -> None:
+    def wait_for_first_traffic(self, is_required: bool) -> None:
         """The same for a new member, which people may also add to their balancer afterwards."""
         if not self._health_checks.keeper_port:
             return
         balancers = self._health_checks.wait_for_first_checks(self._member)
-        if balancers:
-            self._require_traffic({self._member: balancers}, "No further member is changed.")
-            self._session.say(f"{self._member} is in the load balancer.")
-        else:
+        if not balancers:
             self._session.say(
                 f"No load balancer checks {self._member} on port {self._settings.keeper_port}."
                 " Its instances add capacity once it gets traffic."
             )
+            return
+        expected = {self._member: balancers}
+        if is_required:
+            self._require_traffic(expected, "No further member is changed.")
+        elif not (waited := self._health_checks.wait_until_admitted(expected)).met:
+            sentence = (
+                f"{self._member} was not in the load balancer before the next member left it."
+                f" {waited.last} Check that it gets traffic after this run."
+            )
+            self._session.say(sentence)
+            StepLog(self._session.folder).note_warning(sentence)
+            return
+        self._session.say(f"{self._member} is in the load balancer.")
 
     def _require_traffic(self, expected: Mapping[str, list[Balancer]], outcome: str) -> None:
         waited = self._health_checks.wait_until_admitted(expected)

@@ -92,9 +92,10 @@ def _restarts_first(
 def _one_restart_at_once(
     cluster: Situation, restarts: Sequence[Step], moved: Sequence[str]
 ) -> list[Step]:
-    """The member's traffic ends before the new node starts, and that of the new node begins last.
+    """Restart one member directly after the new node's start, with no balancer or hook between.
 
-    So neither a load balancer nor a hook comes between the start and the restart.
+    So its traffic ends before that start, and the traffic of the new node begins after the restart.
+    The other member leaves only then, when two serve without it.
     """
     # Of those that stay apart from the new node, the lowest id leads next, and has to see all.
     apart = [step for step in restarts if step.node > min(moved)]
@@ -111,7 +112,7 @@ def _one_restart_at_once(
     why = "is taken out of service now, so that nothing delays its restart."
     prepare = Step(first.node, PREPARE, cluster.peers, f"{first.node} {why}")
     finish = [Step(i, FINISH, cluster.peers, f"{i} is put into service.") for i in moved]
-    steps = [prepare, *starts, urgent, *later, *finish]
+    steps = [prepare, *starts, urgent, *finish, *later]
     routed = cluster.want.graceful_or_hooked
     return [step for step in steps if step.action not in (PREPARE, FINISH) or step.node in routed]
 

@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     health_checks,
     traffic,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
 from support.hosts.balancer_keepers import OUT, THREE, USING, Keepers
 
 RISING = replace(USING, in_a_row=4)
@@ -126,6 +127,14 @@ def test_a_new_member_is_awaited_only_by_balancers_that_check_it(keepers, own, o
     keepers.seen["n2"] = own
     assert keepers.outcome("in", new=True) == outcome
     assert line in " ".join(said)
+
+
+@pytest.mark.parametrize(("own", "warns"), [([USING], False), ([OUT], True)])
+def test_a_new_member_that_need_not_get_traffic_yet_causes_only_a_warning(keepers, own, warns):
+    keepers.seen["n2"] = own
+    assert keepers.outcome("in", new=True, required=False) == "ok"
+    warnings = " ".join(StepLog(keepers.session.folder).warnings(since=0))
+    assert ("n2 was not in the load balancer" in warnings) is warns
 
 
 def test_the_time_of_a_drain_counts_towards_the_delay(keepers):

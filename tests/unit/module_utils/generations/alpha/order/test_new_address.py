@@ -66,10 +66,10 @@ def order(*arguments, **options):
 @pytest.mark.parametrize(
     ("ids", "moved", "expected"),
     [
-        (THREE, "n1", "<n2 +n1 n2! n3? >n1"),
-        (THREE[::-1], "n1", "<n2 +n1 n2! n3? >n1"),
-        (THREE, "n2", "<n3 +n2 n3! n1 >n2"),
-        (THREE, "n3", "<n2 +n3 n2! n1 >n3"),
+        (THREE, "n1", "<n2 +n1 n2! >n1 n3?"),
+        (THREE[::-1], "n1", "<n2 +n1 n2! >n1 n3?"),
+        (THREE, "n2", "<n3 +n2 n3! >n2 n1"),
+        (THREE, "n3", "<n2 +n3 n2! >n3 n1"),
         (FIVE, "n1", "n3 n4 n5 n2 +n1"),
         (FIVE, "n3", "n2 n4 n5 n1 +n3"),
         (FIVE, "n5", "n2 n3 n4 n1 +n5"),
@@ -84,14 +84,14 @@ def test_without_a_load_balancer_or_hooks_no_step_is_added():
 
 
 def test_no_drain_that_must_succeed_runs_while_the_new_node_is_cut_off():
-    assert order(THREE, "n2", must_drain=True) == "<n3 +n2 n3! n1? >n2"
+    assert order(THREE, "n2", must_drain=True) == "<n3 +n2 n3! >n2 n1?"
 
 
 @pytest.mark.parametrize(
     ("ids", "state", "informed", "expected"),
     [
-        (THREE, "out of sync", (), "-n2 <n3 +n2 n3! n1 >n2"),
-        (THREE, "in sync", (), "-n2 <n3 +n2 n3! n1 >n2"),
+        (THREE, "out of sync", (), "-n2 <n3 +n2 n3! >n2 n1"),
+        (THREE, "in sync", (), "-n2 <n3 +n2 n3! >n2 n1"),
         (THREE, "in sync", ["n3"], "n1"),
         (THREE, "in sync", ["n1"], "n3?"),
         (THREE, "out of sync", ["n3"], "n2 n1"),
@@ -133,16 +133,16 @@ def built(planned: Step, variables=EVERYTHING):
 
 
 def test_nothing_waits_between_the_start_and_the_restart():
-    _prepare, start, restart, _later, _finish = map(built, steps_for(THREE, "n2"))
+    _prepare, start, restart, _finish, _later = map(built, steps_for(THREE, "n2"))
     assert not (start.after_hook or start.starts_keeper or start.returns_to_balancer)
-    assert not (start.quorum_after or start.graceful)
+    assert not (start.waits or start.quorum_after or start.graceful)
     assert not (restart.waits or restart.quorum_before or restart.before_hook)
     assert not (restart.leaves_balancer or restart.leaves_during_drain or restart.drains_first)
     assert built(steps_for(THREE, "n2")[1], {"aether_graceful": True}).is_plain
 
 
 def test_each_hook_runs_once_and_each_member_returns_to_the_load_balancer():
-    prepare, start, restart, _later, finish = map(built, steps_for(THREE, "n2"))
+    prepare, start, restart, finish, _later = map(built, steps_for(THREE, "n2"))
     assert prepare.leaves_balancer and not (prepare.state or finish.state)
     for first, second in ((prepare, restart), (start, finish)):
         assert (first.before_hook, first.after_hook) == ("before.yml", "")
@@ -152,6 +152,12 @@ def test_each_hook_runs_once_and_each_member_returns_to_the_load_balancer():
         assert "after-hook" in first.unfinished_at_end and not first.is_plain
         assert not second.unfinished_at_end
     assert finish.starts_keeper
+
+
+def test_a_failed_health_check_of_the_new_node_does_not_hold_up_the_last_restart():
+    finish = steps_for(THREE, "n2")[3]
+    assert not built(replace(finish, precedes_stop=True)).requires_traffic
+    assert built(finish).requires_traffic
 
 
 def test_drains_are_refused_in_a_growth_that_has_begun():
