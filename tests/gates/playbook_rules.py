@@ -9,26 +9,28 @@ from __future__ import annotations
 import re
 
 from support.clusters.run_rules import (
+    PROMISES_DRAINS,
     Promises,
     check_nothing_written,
     check_success,
     planned_counts,
+    planned_drains,
 )
 
 PLAN = "Show or refuse the plan"
 END = "Check that every slice is active"
 REFUSED = re.compile(r"\[(not_serial|locked)\]")
-ALL_ARE_DRAINED = re.compile(r"drained before it stops\.(?: The drain of (.*) is left out\.)?")
 WARNING = re.compile(r"^(?:Warning|\[WARNING\]): .*", re.M)
 
 
-def check_run(run, before, after, is_dry_run, stopped_with_instances):
+def check_run(run, before, after, is_dry_run, stopped_with_instances, had_fault=False):
     if is_dry_run or _is_refused(run):
         check_nothing_written(before, after, is_dry_run)
     elif run.code == 0 and _accepted_plans(run) and run.of_task(END):  # else it is a part of a run
         last_lines = WARNING.findall(f"{run.of_task(END)[-1].message}\n{run.output}")
         promises = _promises("\n".join(_accepted_plans(run)), before, after)
-        check_success(before, after, promises, "\n".join(last_lines), stopped_with_instances)
+        warnings = "\n".join(last_lines)
+        check_success(before, after, promises, warnings, stopped_with_instances, had_fault)
 
 
 def _accepted_plans(run):
@@ -44,11 +46,10 @@ def _is_refused(run):
 
 
 def _promises(plan, before, after):
-    drains = ALL_ARE_DRAINED.search(plan)
-    left_out = (drains[1] or "").split(", ") if drains else []
     return Promises(
         counts=planned_counts(plan, before.counts),
-        drained=before.routes.keys() - left_out if drains else (),
+        drained=planned_drains(plan, before.routes),
         on_duty=after.routes.keys() - before.off_duty,
-        keeps_routes=bool(drains),
+        keeps_routes=PROMISES_DRAINS in plan,
+        are_planned=True,
     )

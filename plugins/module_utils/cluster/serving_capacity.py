@@ -4,7 +4,8 @@
 
 """How many instances serve during each step of a plan.
 
-A member runs one instance of a slice at most, so a drain needs a member without one.
+A member runs one instance of a slice at most, so a drain needs a member without one. An instance
+counts only while its member is in the load balancer: the others forward little to it, or nothing.
 """
 
 from __future__ import annotations
@@ -12,8 +13,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from .host import Host
 from .load import is_overloaded
-from .plan import Step
+from .plan import FINISH, PREPARE, Plan, Step
 from .report import short, some
 
 USE_SWITCHOVER = "Requests may fail then. The playbook switchover keeps the full capacity."
@@ -53,6 +55,17 @@ def restores_counts(step: Step, steps: Sequence[Step]) -> bool:
     return all(count <= room for count, _minimum in step.numbers.values())
 
 
+def needs_each_instance(step: Step, steps: Sequence[Step], change: str) -> bool:
+    """Tell whether the member should keep its traffic until its drain has replaced its instances.
+
+    That is so while nodes join, and where a slice gives up an instance for the drain.
+    """
+    counts = [count for count, _minimum in step.numbers.values()]
+    is_lowered = bool(step.most_instances) or any(count >= len(step.running) for count in counts)
+    gains_node = change in ("add", "replace") and bool(counts)
+    return is_lowered or gains_node or restores_counts(step, steps)
+
+
 def room_after(step: Step, steps: Sequence[Step]) -> int:
     """Count the instances that a slice can have after this step, so that no drain lowers them."""
     during_drains = [len(later.running) - 1 for later in steps[step.number :] if later.drain]
@@ -78,22 +91,24 @@ def with_raised_counts(
 
 
 def worst_moment(
-    steps: Sequence[Step], counts: Mapping[str, int], is_graceful: bool, cpus: Sequence[float]
+    plan: Plan, counts: Mapping[str, int], hosts: Sequence[Host], cpus: Sequence[float]
 ) -> list[str]:
     """Describe the lowest capacity of the slices with the most instances.
 
     ``counts``: their wanted instances. ``cpus``: the usage of each member now, from 0 to 1.
     """
+    steps = plan.steps
     if not (counts and any(step.drain and step.numbers for step in steps)):
         return []
     usual = min(max(counts.values()), max(len(step.running) for step in steps))
-    serving = list(_serving(steps, usual, is_graceful))
+    serving = list(_serving(plan, usual, hosts))
     fewest = min(serving)
     if fewest == usual:
         return ["Every slice keeps its number of instances during all steps."]
     names = some(sorted(short(artifact) for artifact in counts if counts[artifact] >= usual))
     numbers = [step.number for step, count in zip(steps, serving) if count == fewest]
-    lines = [f"{_during(numbers)}, only {fewest} of the {usual} instances of {names} serve."]
+    verb = "serves" if fewest == 1 else "serve"
+    lines = [f"{_during(numbers)}, only {fewest} of the {usual} instances of {names} {verb}."]
     if fewest and cpus:
         cpu = sum(cpus) / fewest
         lines.append(f"At the present load, their nodes would need up to {100 * cpu:.0f} % CPU.")
@@ -102,18 +117,44 @@ def worst_moment(
     return lines
 
 
-def _serving(steps: Sequence[Step], usual: int, is_graceful: bool) -> Iterator[int]:
-    """Yield the lowest number of instances in each step."""
+def _serving(plan: Plan, usual: int, hosts: Sequence[Host]) -> Iterator[int]:
+    """Yield the lowest number of instances that get traffic in each step."""
+    is_graceful = all(host.graceful for host in hosts if host.is_reached)
+    by_id = {host.id: host for host in hosts}
     count = usual
-    for step in steps:
+    for step in plan.steps:
         count = min(count, step.most_instances or count)
-        if step.drain:
-            count = min(count, len(step.running) - 1)
-            if step.skips_drain or not is_graceful:  # its instance is replaced after the stop
-                count = min(count, usual - 1)
-        yield count
-        if not is_graceful or restores_counts(step, steps):
+        idle = _out_of_service(step, plan.steps)
+        placed = min(count, len(step.running))
+        is_drained = step.drain and is_graceful and not step.skips_drain
+        if is_drained:
+            count = placed = min(count, len(step.running) - 1)
+            if _leaves_first(step, plan, by_id.get(step.node, Host())):
+                idle.add(step.node)
+        elif step.drain:  # its instance is replaced after the stop
+            placed -= 1
+            idle.discard(step.node)
+        yield max(placed - len(idle), min(placed, 1))  # the last one gets all requests anyway
+        if not is_graceful or restores_counts(step, plan.steps):
             count = usual
+
+
+def _out_of_service(step: Step, steps: Sequence[Step]) -> set[str]:
+    """Find the members that run during this step, but that other steps keep from all traffic."""
+    earlier = steps[: step.number - 1]
+    prepared = {each.node for each in (*earlier, step) if each.action == PREPARE}
+    returned = {each.node for each in earlier if each.action == "restart"}
+    unfinished = {each.node for each in steps[step.number - 1 :] if each.action == FINISH}
+    return ((prepared - returned) | unfinished).intersection(step.running)
+
+
+def _leaves_first(step: Step, plan: Plan, host: Host) -> bool:
+    """Tell whether the member is out of the load balancer while it still has its instances."""
+    if host.has_hooks:
+        return True
+    drains_apart = host.must_drain or host.maintenance is not None
+    keeps_traffic = needs_each_instance(step, plan.steps, plan.change) and not drains_apart
+    return host.has_keeper and not keeps_traffic
 
 
 def _during(numbers: Sequence[int]) -> str:

@@ -68,6 +68,11 @@ class Members(Protocol[Session_contra]):
     ) -> list[Finding]:
         """Find why a drain would be refused that one of these steps must not do without."""
 
+    def undrained_stops(
+        self, session: Session_contra, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> dict[str, bool]:
+        """Find the members whose graceful steps may give up the drain. True if that is certain."""
+
     def stuck(self, look: Look) -> str | None:
         """The member whose restart would give the cluster a leader."""
 

@@ -14,7 +14,7 @@ from ...module_utils.basics.standby import Standby
 from ...module_utils.basics.times import utc
 from ...module_utils.cluster.member_step import Graceful, MemberStep
 from ...module_utils.cluster.plan import Step
-from ...module_utils.cluster.serving_capacity import restores_counts
+from ...module_utils.cluster.serving_capacity import needs_each_instance, restores_counts
 from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.notes.maintenance import MARK
@@ -55,9 +55,8 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     starts_keeper = _starts_keeper(run, planned, variables)
     keeps_capacity = graceful is not None and _restores_counts(run, planned)
     drains_next = planned.drain and not (before_hook or drains_first or reboot)
-    is_busy = keeps_capacity or (plan.change == "add" and bool(planned.numbers))
-    needs_each_instance = is_busy or _runs_with_lowered_counts(planned)
-    leaves_during_drain = leaves_balancer and needs_each_instance and drains_next
+    is_busy = needs_each_instance(planned, plan.steps, plan.change)
+    leaves_during_drain = leaves_balancer and is_busy and drains_next
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),
@@ -141,12 +140,6 @@ def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None
         unfinished_at_start=note.as_line(),
         unfinished_at_end=replace(note, parts=note.parts - own_parts).as_line(),
     )
-
-
-def _runs_with_lowered_counts(planned: Step) -> bool:
-    """Tell whether a slice gives up an instance for this drain, so that none may be idle."""
-    counts = [count for count, _minimum in planned.numbers.values()]
-    return bool(planned.most_instances) or any(count >= len(planned.running) for count in counts)
 
 
 def _leaves(run: RunState) -> bool:

@@ -7,7 +7,8 @@
 1. A dry run, a refused run and an unconfirmed one have written nothing to the cluster.
 2. After a run that succeeds, every count and minimum is the wanted one, and no note is left.
    The exceptions are a drain that the user holds, and what the last lines name.
-3. What the plan has promised has happened, or the last lines say what did not.
+3. What the plan has promised has happened. Only after a fault that the test has injected, it is
+   enough that the last lines say what did not. The same holds for a task without a plan.
 
 The rules compare two snapshots of a cluster (snapshots.py). They share no code with the collection.
 """
@@ -20,6 +21,9 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 PLANNED_COUNTS = re.compile(r"Instances (?:before the first step|in step \d+|at the end): (.*)")
+PROMISES_DRAINS = "is drained before it stops"
+UNDRAINED = re.compile(r"((?:[\w.-]+, )*[\w.-]+) (will|may) stop without a drain")
+LOWEST_COUNT = re.compile(r"only (\d+) of the \d+ instances")
 
 
 class Count(NamedTuple):
@@ -80,6 +84,7 @@ class Promises:
     ``counts``: by artifact. None if the run may set any. The slices that it omits keep theirs.
     ``drained``: members that must stop without an instance.
     ``keeps_routes``: every member still serves the paths that all have served.
+    ``are_planned``: a plan has announced them, so only a fault excuses one that is broken.
     """
 
     counts: Mapping[str, Count] | None = None
@@ -87,6 +92,14 @@ class Promises:
     on_duty: Collection[str] = ()
     off_duty: Collection[str] = ()
     keeps_routes: bool = False
+    are_planned: bool = False
+
+
+class Undrained(NamedTuple):
+    """The members that a plan excepts from its drains."""
+
+    will: frozenset[str]
+    may: frozenset[str]
 
 
 def check_nothing_written(before: Snapshot, after: Snapshot, is_dry_run: bool) -> None:
@@ -102,6 +115,7 @@ def check_success(
     promises: Promises,
     last_lines: str,
     stopped_with_instances: Collection[str] = (),
+    had_fault: bool = False,
 ) -> None:
     """Rules 2 and 3. ``last_lines``: the run's warnings, without tables that name everything."""
     faults = [
@@ -109,6 +123,9 @@ def check_success(
         *_notes_left(after, promises),
         *_broken_promises(before, after, promises, stopped_with_instances),
     ]
+    if promises.are_planned and not had_fault:
+        false_plan = [sentence for _subject, sentence in faults if sentence.startswith("Rule 3")]
+        assert not false_plan, "\n".join([*false_plan, "No fault was injected: the plan is wrong."])
     unnamed = [sentence for subject, sentence in faults if not _names(last_lines, subject)]
     assert not unnamed, "\n".join([*unnamed, f"The last lines do not say so: {last_lines!r}"])
 
@@ -123,6 +140,25 @@ def planned_counts(plan: str, artifacts: Collection[str]) -> dict[str, Count] | 
             named = [artifact for artifact in artifacts if _names(names, _name_of(artifact))]
             counts.update(dict.fromkeys(named, Count(int(instances))))
     return counts
+
+
+def planned_undrained(plan: str) -> Undrained:
+    """Read from a printed plan which members will stop without a drain, and which may."""
+    members: dict[str, set[str]] = {"will": set(), "may": set()}
+    for names, verb in UNDRAINED.findall(plan):
+        members[verb].update(names.split(", "))
+    return Undrained(frozenset(members["will"]), frozenset(members["may"]))
+
+
+def planned_drains(plan: str, members: Collection[str]) -> set[str]:
+    """Find those of these members that a printed plan promises to drain."""
+    return set(members).difference(*planned_undrained(plan)) if PROMISES_DRAINS in plan else set()
+
+
+def planned_lowest_count(plan: str) -> int | None:
+    """Read how few instances serve at the worst. None if the plan announces no loss."""
+    found = LOWEST_COUNT.search(plan)
+    return int(found[1]) if found else None
 
 
 def _wrong_counts(

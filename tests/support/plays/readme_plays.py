@@ -41,6 +41,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import
 
 from support.clusters.fakes import parameters
 from support.clusters.routed import RoutedCluster, artifact
+from support.clusters.run_rules import planned_drains
 from support.files.slice_jars import slice_jar
 from support.hosts.compared_hosts import OLDER
 from support.plays.simulated_plays import April
@@ -78,6 +79,10 @@ class Run:
     @property
     def plan(self):
         return self.results["aether__plan"]["plan"]
+
+    @property
+    def summary(self):
+        return "\n".join(self.plan["summary"])
 
     @property
     def variables(self):
@@ -146,12 +151,13 @@ class ReadmePlays(April):
         self.task(drain, state="settled")
         return self.task(blueprint, slice_instances=self.share, stable_for=0.0, **options)["msg"]
 
-    def deploy(self, version, dry=False):
-        text = f'id = "{artifact("shop", version)}"\n'
-        for name in SLICES:
+    def deploy(self, version, dry=False, application="shop", slices=None):
+        """``slices``: the instances of each slice. By default, three of each of SLICES."""
+        text = f'id = "{artifact(application, version)}"\n'
+        for name, count in (slices or dict.fromkeys(SLICES, 3)).items():
             coordinates = artifact(name, version)
             slice_jar(self.folder / f"{name}.jar", coordinates, (), [("GET", f"/{name}", "public")])
-            text += f'[[slices]]\nartifact = "{coordinates}"\ninstances = 3\n'
+            text += f'[[slices]]\nartifact = "{coordinates}"\ninstances = {count}\n'
         self.file.write_text(text)
         self._begin(dry)
         self.task(drain, state="settled")
@@ -167,7 +173,8 @@ class ReadmePlays(April):
         if self.last.plan["copies_jars"]:
             self.task(slice_jars)
         steps = self.last.plan["steps"]
-        self.last.promised = {s["node"] for s in steps if s["drain"] and not s["skips_drain"]}
+        stopping = [step["node"] for step in steps if step["action"] in ("restart", "stop")]
+        self.last.promised = planned_drains(self.last.summary, stopping)
         for number, step in enumerate(steps):
             state = self._state(step["host"])
             self._step(build_own_part(state, state.plan.steps[number], self.last.variables))

@@ -17,6 +17,7 @@ from support.clusters.run_rules import (
     check_nothing_written,
     check_success,
     planned_counts,
+    planned_drains,
 )
 
 CART, TAX = "org.example:cart:1.0.0", "org.example:tax:1.0.0"
@@ -55,6 +56,23 @@ def test_a_fault_counts_unless_the_last_lines_name_it(before, after, promises, r
     with pytest.raises(AssertionError, match=f"Rule {rule}"):
         check_success(before, after, promises, "Warning: n22, go-cart", ["n3"])
     check_success(before, after, promises, f"Warning: {subject}", ["n3"])
+
+
+@pytest.mark.parametrize("promise", [{"drained": ["n3"]}, {"counts": {CART: Count(2)}}])
+def test_only_an_injected_fault_lets_the_last_lines_excuse_a_plan(promise):
+    run = (CALM, CALM, Promises(are_planned=True, **promise), "Warning: n3, cart", ["n3"])
+    with pytest.raises(AssertionError, match="the plan is wrong"):
+        check_success(*run)
+    check_success(*run, had_fault=True)
+
+
+def test_a_plan_promises_the_drains_that_it_does_not_except():
+    plan = (
+        "Each member is drained before it stops, with these exceptions:\n"
+        "i-0a, n2 will stop without a drain.\nn3 may stop without a drain."
+    )
+    assert planned_drains(plan, ["i-0a", "n2", "n3", "n4"]) == {"n4"}
+    assert not planned_drains("Requests can fail while a member stops.", ["n4"])
 
 
 def test_a_held_drain_keeps_its_room_until_it_ends():

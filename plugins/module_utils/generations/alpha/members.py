@@ -24,6 +24,7 @@ from .dialect.api import v1
 from .drains import drain
 from .drains.lowered_counts import lowered_counts
 from .drains.required_drains import refused_drains
+from .drains.undrained_stops import undrained_stops
 from .instances import missing_instances
 from .instances.lost_subscriptions import read_delivery
 from .instances.owner import owner_of
@@ -63,6 +64,11 @@ class Members:
         self, session: Session, look: Look, steps: Sequence[Step], hosts: Sequence[Host]
     ) -> list[Finding]:
         return refused_drains(session, look, steps, hosts)
+
+    def undrained_stops(
+        self, session: Session, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> dict[str, bool]:
+        return undrained_stops(session, steps, hosts)
 
     def stuck(self, look: Look) -> str | None:
         return oldest_without_leader(look)

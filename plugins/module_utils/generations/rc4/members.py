@@ -63,6 +63,11 @@ class Members:
     ) -> list[Finding]:
         return []  # aether_drain has no effect
 
+    def undrained_stops(
+        self, session: Session, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> dict[str, bool]:
+        return {}  # a drain needs no free member
+
     def stuck(self, look: Look) -> str | None:
         return None
 

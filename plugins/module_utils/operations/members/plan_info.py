@@ -289,9 +289,8 @@ def _as_data(
     summary = plan.summary() + effect_on_clients(session, plan, hosts)
     summary += ended_drains(look, plan.steps, want.remove)
     if not plan.anew:
-        is_graceful = all(host.graceful for host in hosts if host.is_reached)
         cpus = [load.cpu for load in loads if load.cpu is not None]
-        summary += worst_moment(plan.steps, active_counts(look), is_graceful, cpus)
+        summary += worst_moment(plan, active_counts(look), hosts, cpus)
     if plan.steps and want.change == "restart" and not want.differing:
         text = (
             "This restart began at %s, and members that were done since then are left out. If"

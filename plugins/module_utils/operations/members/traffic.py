@@ -16,7 +16,8 @@ from ...cluster.answers import measure
 from ...cluster.balancers import checking
 from ...cluster.host import Host
 from ...cluster.member_step import MemberStep
-from ...cluster.plan import Plan
+from ...cluster.plan import Plan, Step
+from ...cluster.report import short
 from ..session import Session
 from .health_checks import HealthChecks
 from .serving import why_not_serving
@@ -27,6 +28,8 @@ MOVES_COST = (
     "Each drain moves instances, which takes time. A move can fail a request or lose a message;"
     " the playbook switchover avoids moves."
 )
+UNDRAINED_COST = "Calls and messages to such a member can fail for some seconds."
+NO_KEEPERS = "Without keepers there is no /ready for load balancers. Use keepers, or hooks."
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
@@ -39,18 +42,36 @@ def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> li
         return []
     if not all(host.graceful for host in stopping):
         return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
-    undrained = ", ".join(step.node for step in plan.steps if step.skips_drain)
-    exception = f" The drain of {undrained} is left out." if undrained else ""
-    if all(host.has_keeper for host in stopping):
-        return [
-            f"Each member leaves the load balancer and is drained before it stops.{exception}",
-            *_about_health_checks(session, stopping),
-            *([MOVES_COST] if plan.steps[0].ran else []),
-        ]
-    return [
-        f"Each member is drained before it stops.{exception}",
-        "Without keepers there is no /ready for load balancers. Use keepers, or hooks.",
-    ]
+    has_keepers = all(host.has_keeper for host in stopping)
+    lines = _about_drains(session, plan.steps, hosts, has_keepers)
+    if not has_keepers:
+        return [*lines, NO_KEEPERS]
+    lines += _about_health_checks(session, stopping)
+    return [*lines, MOVES_COST] if plan.steps[0].ran else lines
+
+
+def _about_drains(
+    session: Session, steps: Sequence[Step], hosts: Sequence[Host], has_keepers: bool
+) -> list[str]:
+    """Say which members are drained, and which slices that can start a second time."""
+    undrained = session.generation.members.undrained_stops(session, steps, hosts)
+    undrained.update({step.node: True for step in steps if step.skips_drain})
+    certain = [member for member in undrained if undrained[member]]
+    possible = [member for member in undrained if not undrained[member]]
+    leaves = "leaves the load balancer and " if has_keepers else ""
+    if undrained:
+        lines = [f"Each member {leaves}is drained before it stops, with these exceptions:"]
+    else:
+        lines = [f"Each member {leaves}is drained before it stops."]
+    for members, verb in ((certain, "will"), (possible, "may")):
+        if members:
+            lines.append(f"{', '.join(members)} {verb} stop without a drain.")
+    if undrained:
+        lines.append(UNDRAINED_COST)
+    single = [short(a) for a, (count, _minimum) in sorted(steps[0].numbers.items()) if count == 1]
+    if single and any(step.drain for step in steps):
+        lines.append(f"A slice with one instance may run twice for a while: {', '.join(single)}.")
+    return lines
 
 
 def _about_health_checks(session: Session, stopping: Sequence[Host]) -> list[str]:

@@ -8,16 +8,21 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import serving_capacity
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Plan, Step
 
 CART = "org.example:cart:1.0.0"
-ACTIONS = {"~": "restart", "+": "join", "-": "stop"}
+ACTIONS = {"~": "restart", "+": "join", "-": "stop", "<": "prepare", ">": "finish", "!": "restart"}
 # The members before, the steps, and the members afterwards.
 TO_FIVE = ("123", "~1 +4 ~2 ~3 +5", "12345")
 TO_FOUR = ("123", "~1 ~2 ~3 +4", "1234")
 TO_THREE = ("12345", "~3 -5 ~2 -4 ~1", "123")
 RESTART = ("123", "~2 ~3 ~1", "123")
 REPLACE = ("12", "+3 ~2 ~1", "123")
+NEW_ADDRESS = ("12", "<2 +3 !2 >3 ~1", "123")
+NEW_NODE_WAITS = ("12", "<2 +3 !2 ~1 >3", "123")
+RESTART_OF_FIVE = ("12345", "~2 ~3 ~4 ~5 ~1", "12345")
+NAMES = {TO_FIVE: "add", TO_FOUR: "add", TO_THREE: "remove", NEW_ADDRESS: "replace"}
 
 
 def steps_of(change, count):
@@ -25,15 +30,18 @@ def steps_of(change, count):
     steps = []
     for number, (sign, node) in enumerate(order.split(), start=1):
         known = {"number": number, "running": tuple(running), "numbers": {CART: (count, 2)}}
-        steps.append(Step(node, ACTIONS[sign], tuple(peers), drain=sign != "+", **known))
+        known.update(drain=sign in "~-!", skips_drain=sign == "!")
+        steps.append(Step(node, ACTIONS[sign], tuple(peers), **known))
         running = steps[-1].running_after
     most = serving_capacity.tightest_count(steps) if change is TO_THREE else 0
     return [replace(step, most_instances=most) for step in steps]
 
 
-def plan_says(change, count, cpus=(), is_graceful=True):
-    lines = serving_capacity.worst_moment(steps_of(change, count), {CART: count}, is_graceful, cpus)
-    return " ".join(lines)
+def plan_says(change, count, cpus=(), is_graceful=True, **settings):
+    plan = Plan(NAMES.get(change, "restart"), tuple(steps_of(change, count)))
+    settings = {"is_reached": True, "graceful": is_graceful, "has_keeper": True, **settings}
+    hosts = [Host(node, **settings) for node in "12345"]
+    return " ".join(serving_capacity.worst_moment(plan, {CART: count}, hosts, cpus))
 
 
 @pytest.mark.parametrize(
@@ -60,11 +68,23 @@ def test_counts_come_back_unless_the_next_drain_needs_the_room(change, count, nu
         (TO_FOUR, 3, "During steps 1 to 3, only 2 of the 3 instances of cart serve."),
         (TO_THREE, 3, "During steps 1 to 5, only 2 of the 3 instances of cart serve."),
         (RESTART, 3, "During steps 1 to 3, only 2 of the 3 instances of cart serve."),
-        (REPLACE, 3, "During steps 2 to 3, only 2 of the 3 instances of cart serve."),
+        (REPLACE, 3, "During steps 1 to 3, only 2 of the 3 instances of cart serve."),
+        (NEW_ADDRESS, 3, "During steps 1 to 3, only 1 of the 3 instances of cart serves."),
+        (NEW_NODE_WAITS, 3, "During steps 1 to 4, only 1 of the 3 instances of cart serves."),
+        (RESTART_OF_FIVE, 4, "During steps 1 to 5, only 3 of the 4 instances of cart serve."),
     ],
 )
 def test_the_plan_names_the_worst_moment(change, count, words):
     assert words in plan_says(change, count)
+
+
+@pytest.mark.parametrize("setting", [{"has_hooks": True}, {"must_drain": True}, {"maintenance": "x"}])
+def test_an_instance_does_not_count_once_its_member_has_left_the_load_balancer(setting):
+    assert "only 1 of the 3" in plan_says(RESTART, 3, **setting)
+
+
+def test_without_a_health_check_no_member_leaves_the_load_balancer():
+    assert "keeps its number" in plan_says(RESTART_OF_FIVE, 4, has_keeper=False)
 
 
 def test_without_a_drain_each_stop_can_cost_an_instance():

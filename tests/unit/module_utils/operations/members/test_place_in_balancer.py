@@ -97,6 +97,8 @@ def test_the_plan_names_members_that_nobody_checks(keepers):
         plan = SimpleNamespace(steps=steps, anew=False)
         return " ".join(traffic.effect_on_clients(keepers.session, plan, hosts))
 
+    drains_all = SimpleNamespace(undrained_stops=lambda *_plan: {})
+    keepers.session.generation = SimpleNamespace(members=drains_all)
     keepers.seen = {"n1": [USING], "n2": []}
     assert "come from lb." in lines() and "of n2, and no hook is set" in lines()
     assert "no hook" not in lines(has_hooks=True)

@@ -1,0 +1,5 @@
+minor_changes:
+  - The plan of a graceful change names each member that will or may stop without a drain, and each slice with one
+    instance, which may run twice for a while. It promised a drain of every member.
+  - The plan's lowest number of instances counts only those whose members are in the load balancer. So it can be
+    lower than before for the same steps, for example with hooks.

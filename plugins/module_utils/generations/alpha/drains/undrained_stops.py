@@ -1,0 +1,112 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Predicts which members of a plan stop without the drain of eviction.py.
+
+That drain is given up if counts have to fall for it, and the route planner finds no safe way. The
+plan asks the same planner. The route tables are known only before the first step, and stale
+entries cannot be foreseen.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from ....cluster.host import Host
+from ....cluster.look import Look
+from ....cluster.plan import Step
+from ....cluster.routes import Routing
+from ....cluster.serving_capacity import restores_counts
+from ....operations.session import Session
+from ..instances.moves import without_room
+from ..instances.route_plan import RoutePlanner
+from ..instances.route_tables import RouteTables
+
+
+def undrained_stops(
+    session: Session, steps: Sequence[Step], hosts: Sequence[Host]
+) -> dict[str, bool]:
+    """See operations/generation.py."""
+    look = session.last
+    must_drain = {host.id for host in hosts if host.must_drain}  # their steps fail instead
+    stops = {}
+    for step in steps:
+        stops_with_slices = step.action in ("restart", "stop") and look.layout.on(step.node)
+        can_drain = step.drain and (session.dialect.CAN_APPLY or step.node in must_drain)
+        if stops_with_slices and step.node in step.running and not can_drain:
+            stops[step.node] = step.drain  # the entries of a member out of sync may be stale
+    if not session.dialect.CAN_APPLY:
+        return stops
+    tables = RouteTables(session)
+    for step, counts in _lower_counts(look, steps):
+        if step.node in must_drain:
+            continue
+        is_first = step is steps[0]
+        planner = tables.planner() if is_first else _at_best(tables.planner(), step, counts)
+        if not planner.can_lower_together(counts):
+            stops[step.node] = True
+        elif not (_always_lowers(planner, counts) if is_first else _is_harmless(planner, counts)):
+            stops.setdefault(step.node, False)
+    return stops
+
+
+def _lower_counts(look: Look, steps: Sequence[Step]) -> Iterator[tuple[Step, dict[str, int]]]:
+    """Yield each step whose drain needs lower counts, with these counts."""
+    counts: dict[str, int] = {}
+    off_duty = set(look.layout.states) - look.layout.on_duty
+    for step in steps:
+        usual = {artifact: count for artifact, (count, _minimum) in step.numbers.items()}
+        counts = {**usual, **counts}
+        if step.drain and not step.skips_drain and step.node not in off_duty:
+            room = len(set(step.running) - off_duty) - 1
+            lower = {artifact: room for artifact, count in counts.items() if count > room > 0}
+            needed = without_room(look.witness, step.node) if step is steps[0] else lower
+            if needed:
+                yield step, needed
+            if step.precedes_stop:  # without a drain, the counts fall while the member is stopped
+                counts.update(lower)
+        has_trial = step.trial and not step.untried
+        if has_trial or restores_counts(step, steps):
+            counts = {artifact: max(count, usual[artifact]) for artifact, count in counts.items()}
+        counts.update(step.raised_counts)
+        off_duty.discard(step.node)
+
+
+def _at_best(planner: RoutePlanner, step: Step, counts: Mapping[str, int]) -> RoutePlanner:
+    """Assume that these slices run on all members of the step, and no table has forgotten one."""
+    hosts = {**planner.routing.hosts, **dict.fromkeys(counts, frozenset(step.running))}
+    return replace(planner, routing=replace(planner.routing, hosts=hosts, tables={}))
+
+
+def _is_harmless(planner: RoutePlanner, counts: Mapping[str, int]) -> bool:
+    """Tell whether these unloads cost no other slice a known host, whatever the tables are."""
+    routed = planner.routing.routes.keys()
+    return len(routed) < 2 or routed.isdisjoint(counts)
+
+
+def _always_lowers(planner: RoutePlanner, counts: Mapping[str, int]) -> bool:
+    """Tell whether unloads alone reach these counts, even if each hits the worst member."""
+    while planner.above(counts):
+        move = planner.unloading(counts)
+        if move is None:
+            return False
+        artifact = move.subject
+        routing = planner.routing
+        if artifact in routing.routes:
+            outcomes = [_without(routing, artifact, m) for m in sorted(routing.hosts[artifact])]
+            routing = min(outcomes, key=_known_hosts, default=routing)
+        targets = {**planner.layout.targets, artifact: planner.layout.targets[artifact] - 1}
+        planner = replace(planner, routing=routing, layout=planner.layout._replace(targets=targets))
+    return not planner.routing.unread
+
+
+def _without(routing: Routing, artifact: str, member: str) -> Routing:
+    hosts = {**routing.hosts, artifact: routing.hosts[artifact] - {member}}
+    return replace(routing, hosts=hosts).forgetting([member])
+
+
+def _known_hosts(routing: Routing) -> list[int]:
+    """Count the hosts that all tables name for each slice, the lowest number first."""
+    return sorted(len(routing.hosts[a] - routing.forgotten_hosts(a)) for a in routing.routes)

@@ -1,0 +1,79 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A plan names the members that stop without a drain, and the run then agrees with it."""
+
+import pytest
+from support.clusters.run_rules import planned_lowest_count, planned_undrained
+from support.plays.readme_plays import readme_plays
+
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
+
+
+def deploy_beside_shop(plays, **counts):
+    for name, count in counts.items():
+        plays.deploy("1.0.0", application=f"{name}-app", slices={name: count})
+
+
+def run_as_planned(plays, change, **options):
+    """Run the change with an OPERATOR key, and return the exceptions that its plan has named."""
+    plays.use_key("OPERATOR")
+    last_lines = plays.change(change, **options)
+    planned = planned_undrained(plays.last.summary)
+    assert planned.will <= plays.last.undrained <= planned.will | planned.may, last_lines
+    return planned
+
+
+def upgrade(plays):
+    plays.name_another_jar()
+    return run_as_planned(plays, "upgrade", trial_seconds=1.0)
+
+
+def order(plays):
+    return [step["node"] for step in plays.last.plan["steps"]]
+
+
+def test_with_four_routed_slices_the_canary_and_the_next_member_are_not_drained(tmp_path):
+    with readme_plays(tmp_path) as plays:
+        deploy_beside_shop(plays, posts=3, tax=3)
+        assert upgrade(plays) == (set(order(plays)[:2]), set())
+
+
+def test_without_a_trial_only_the_first_member_is_not_drained(tmp_path):
+    with readme_plays(tmp_path) as plays:
+        deploy_beside_shop(plays, posts=3, tax=3)
+        assert run_as_planned(plays, "restart") == ({order(plays)[0]}, set())
+
+
+def test_a_slice_with_one_instance_may_cost_two_drains_and_run_twice(tmp_path):
+    with readme_plays(tmp_path) as plays:
+        deploy_beside_shop(plays, ledger=1)
+        assert upgrade(plays) == (set(), set(order(plays)[:2]))
+        assert "may run twice for a while: ledger." in plays.last.summary
+
+
+def test_the_plan_goes_by_the_hosts_that_the_route_tables_have_forgotten(tmp_path):
+    with readme_plays(tmp_path) as plays:
+        plays.change("restart", dry=True)
+        assert planned_undrained(plays.last.summary) == (set(), set())
+        plays.cluster.lose_routes()
+        assert run_as_planned(plays, "restart") == ({order(plays)[0]}, set())
+
+
+@pytest.mark.slow
+def test_five_members_have_room_for_each_drain(tmp_path):
+    with readme_plays(tmp_path, size=5) as plays:
+        deploy_beside_shop(plays, posts=3, tax=3)
+        assert upgrade(plays) == (set(), set())
+
+
+@pytest.mark.parametrize("dead", ["n2", pytest.param("n1", marks=pytest.mark.slow)])
+def test_a_replacement_names_both_restarts_and_the_single_instance(tmp_path, dead):
+    with readme_plays(tmp_path) as plays:
+        deploy_beside_shop(plays, posts=3, tax=3)
+        plays.lose_host(dead)
+        planned = run_as_planned(plays, "replace", replace=dead, confirmed_dead=[dead])
+        assert planned.will == set(plays.names) - {dead}
+        assert planned_lowest_count(plays.last.summary) == 1
+        assert "During steps 1 to 3, only 1" in plays.last.summary
