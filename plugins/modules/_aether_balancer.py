@@ -36,7 +36,7 @@ options:
     default: false
     version_added: 0.10.0
   required:
-    description: With O(new), fail if the balancers that check the member do not use it. Otherwise only warn.
+    description: With O(new), fail if its balancers do not use the member. Otherwise only warn.
     type: bool
     default: true
   notes:

@@ -78,7 +78,9 @@ def test_the_plan_names_the_worst_moment(change, count, words):
     assert words in plan_says(change, count)
 
 
-@pytest.mark.parametrize("setting", [{"has_hooks": True}, {"must_drain": True}, {"maintenance": "x"}])
+@pytest.mark.parametrize(
+    "setting", [{"has_hooks": True}, {"must_drain": True}, {"maintenance": "x"}]
+)
 def test_an_instance_does_not_count_once_its_member_has_left_the_load_balancer(setting):
     assert "only 1 of the 3" in plan_says(RESTART, 3, **setting)
 

@@ -58,12 +58,14 @@ def _lower_counts(look: Look, steps: Sequence[Step]) -> Iterator[tuple[Step, dic
     off_duty = set(look.layout.states) - look.layout.on_duty
     for step in steps:
         usual = {artifact: count for artifact, (count, _minimum) in step.numbers.items()}
+        if step.most_instances:  # a removal lowers the counts before its first step
+            usual = {artifact: min(count, step.most_instances) for artifact, count in usual.items()}
         counts = {**usual, **counts}
         if step.drain and not step.skips_drain and step.node not in off_duty:
             room = len(set(step.running) - off_duty) - 1
             lower = {artifact: room for artifact, count in counts.items() if count > room > 0}
-            needed = without_room(look.witness, step.node) if step is steps[0] else lower
-            if needed:
+            crowded = without_room(look.witness, step.node) if step is steps[0] else lower
+            if needed := {artifact: lower[artifact] for artifact in lower if artifact in crowded}:
                 yield step, needed
             if step.precedes_stop:  # without a drain, the counts fall while the member is stopped
                 counts.update(lower)

@@ -68,6 +68,13 @@ def test_five_members_have_room_for_each_drain(tmp_path):
         assert upgrade(plays) == (set(), set())
 
 
+def test_a_removal_has_its_room_before_the_first_step(tmp_path):
+    with readme_plays(tmp_path, size=5, share="100%") as plays:
+        plays.cluster.lose_routes()
+        plays.change("remove", dry=True, remove=["n5", "n4"])
+        assert planned_undrained(plays.last.summary) == (set(), set())
+
+
 @pytest.mark.parametrize("dead", ["n2", pytest.param("n1", marks=pytest.mark.slow)])
 def test_a_replacement_names_both_restarts_and_the_single_instance(tmp_path, dead):
     with readme_plays(tmp_path) as plays:
