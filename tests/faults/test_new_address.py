@@ -44,6 +44,8 @@ def replace(lab, dead):
     lab.judge(witness)
     assert all(lab.seen(host) == set(THREE) and lab.active(host) == 3 for host in hosts)
     assert lab.ips["n9"] in {each.answer.server for each in requests.served}
+    before_last_restart, last_restart, _rest = result.text.partition("step 5 of 5: restart")
+    assert last_restart and f"{dead} is in the load balancer" in before_last_restart
     return result.text
 
 
