@@ -170,6 +170,7 @@ class LocalHosts:
         for host in self._hosts.values():
             host.was_stopped_with_instances = False
         before = self._snapshot()
+        has_fault = bool(self._before)
         log = self.folder / "output.txt"  # for a run that hangs
         with log.open("w") as file:
             code = subprocess.call(
@@ -188,7 +189,7 @@ class LocalHosts:
         locked = [name for name in self._hosts if self[name].read("/run/aether.lock")]
         run = Run(code, output, self._results, list(self._starts), locked)
         undrained = [name for name in self._hosts if self[name].was_stopped_with_instances]
-        check_run(run, before, self._snapshot(), "--check" in arguments, undrained)
+        check_run(run, before, self._snapshot(), "--check" in arguments, undrained, has_fault)
         return run
 
     # What ansible-playbook asks with host_folder.ask_test
