@@ -2,12 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Makes the collection importable by its full name, from wherever the clone stands."""
+"""Prepares what the tests need, so that pytest works in a fresh clone and without any variable."""
 
 from __future__ import annotations
 
+import gc
 import os
 import sys
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -17,12 +19,16 @@ ROOT = Path(__file__).resolve().parent.parent
 COLLECTIONS = ROOT / ".dev" / "collections"
 
 
+def link(place, target):
+    place.parent.mkdir(parents=True, exist_ok=True)
+    with suppress(FileExistsError):
+        place.symlink_to(os.path.relpath(target, place.parent))
+
+
 def make_importable():
-    link = COLLECTIONS / "ansible_collections" / "pragmatica" / "aether"
-    link.parent.mkdir(parents=True, exist_ok=True)
-    if not link.is_symlink():
-        link.symlink_to(os.path.relpath(ROOT, link.parent))
-    folders = ("plays", "faults", "gates", "sandbox", "sandbox/node", "tools")
+    link(COLLECTIONS / "ansible_collections" / "pragmatica" / "aether", ROOT)
+    link(ROOT / ".dev" / "programs" / "aether", ROOT / "plugins" / "module_utils")  # for the type checker
+    folders = ("contract", "tree", "plays", "faults", "gates", "sandbox", "sandbox/node", "tools")
     for path in (COLLECTIONS, ROOT / "tests", *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:
             sys.path.insert(0, str(path))
@@ -33,11 +39,18 @@ make_importable()  # now, because pytest reads the other conftest.py files befor
 
 
 def pytest_addoption(parser):
-    parser.addoption("--progress", type=Path, help="write here how many tests have ended")
     parser.addoption("--kept", type=Path, help="keep here which files have passed, and run those no more")
 
 
 def pytest_configure(config):
+    from compiled_code import keep_compiled_code
+
+    keep_compiled_code()
+    gc.set_threshold(50000)  # as in the programs that it starts
+    # An editor starts pytest without activating its environment.
+    os.environ["PATH"] = os.pathsep.join(dict.fromkeys([os.path.dirname(sys.executable), *os.get_exec_path()]))
+    os.environ.setdefault("PYTHONHASHSEED", "0")  # so that each run of a simulated cluster in a worker is the same
+    os.environ.setdefault("ANSIBLE_CONFIG", str(ROOT / "ansible.cfg"))
     os.environ.setdefault("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
     # Ansible loses a local async job where HOME is not the account's home, as in some containers.
     os.environ.setdefault("ANSIBLE_ASYNC_DIR", str(COLLECTIONS.parent / "async"))
@@ -45,7 +58,7 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    for plugin in ("unit_clock", "retries", "without_sandbox", "part_progress", "kept_results"):
+    for plugin in ("quick_tests", "unit_clock", "retries", "without_sandbox", "kept_results"):
         config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.
     settings.register_profile("patient", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -2,16 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the parts of the test suite, says how long each took, and ends with one line of counts.
-
-Each part is one run of pytest.
-"""
+"""Calls pytest for each part, says how long each took, and ends with one line of counts."""
 
 from __future__ import annotations
 
 import argparse
 import hashlib
 import os
+import re
+import shlex
 import subprocess
 import sys
 import threading
@@ -23,34 +22,29 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
+from compiled_code import keep_compiled_code
 from hosts_rootfs import why_no_sandbox
 from outcome import Outcome, read_outcome
 
 ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
+HAS_MONITORING = sys.version_info >= (3, 12)
 PROGRESS_EVERY = 25  # seconds
 QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
 FAULTS = "docs/faults.md"
+LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
 RUNBOOK = "tests/scenarios/test_molecule.py::test_the_main_job"
 QUICKSTART = "tests/scenarios/test_quickstart_local.py"
-MAIN_JOB = (RUNBOOK, QUICKSTART) if why_no_sandbox() else (RUNBOOK,)
-SWITCHOVER = (
-    "tests/faults/test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
-)
+MAIN_JOB = f"{RUNBOOK} {QUICKSTART}" if why_no_sandbox() else RUNBOOK
+SWITCHOVER = "test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
 ROLES = "tests/scenarios/test_molecule.py::test_scenario[roles]"
-SCENARIOS = (
-    "tests/scenarios",
-    "--deselect=" + RUNBOOK,
-    "--deselect=" + ROLES,
-    "--ignore=" + QUICKSTART,
-)
-LARGE = "tests/unit/module_utils/generations/alpha/test_large_cluster.py"
+SCENARIOS = f"tests/scenarios --deselect={RUNBOOK} --deselect={ROLES} --ignore={QUICKSTART}"
 
 
-def in_order(folder: str, *names: str) -> list[str]:
+def in_order(folder: str, names: str) -> list[str]:
     """The test files of a folder: first those in ``names``, then the others."""
-    first = ["%s/test_%s.py" % (folder, name) for name in names]
+    first = [f"{folder}/test_{name}.py" for name in names.split()]
     all_files = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
     return first + sorted(all_files - set(first))
 
@@ -58,37 +52,21 @@ def in_order(folder: str, *names: str) -> list[str]:
 # The longest files begin first. The part again runs recover.
 PLAYS = in_order(
     "tests/plays",
-    "disasters",
-    "plays_of_applications",
-    "plays_of_members",
-    "plays_on_rc4",
-    "recover",
-    "how_a_run_ends",
+    "disasters plays_of_applications plays_of_members plays_on_rc4 recover how_a_run_ends",
 )
 FAULT_TESTS = in_order(
-    "tests/faults",
-    "own_roles",
-    "changing",
-    "life_on_rc4",
-    "jump_host",
-    "full_restart",
-    "replacing_on_rc4",
+    "tests/faults", "own_roles changing life_on_rc4 jump_host full_restart replacing_on_rc4"
 )
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
-# A file stays in one process, for its tests may follow each other on one cluster.
-BY_FILE = ("--dist", "loadfile", "-v", "--durations=100")
-TWO_AT_A_TIME = (*BY_FILE, "-n", "2")
 # Two clusters at once leave a quarter of two cores idle. Tests of faults judge by the clock, so
 # they must not be slowed down further.
-THREE_AT_A_TIME = (*BY_FILE, "-n", "3", "--no-loadscope-reorder")
-UNIT = ("tests/unit", "tests/released")
-COVERAGE = ("--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95")
-if sys.version_info < (3, 12):  # without sys.monitoring, it would cost a third of the time
-    COVERAGE = ()
-QUICK = "not every_core and not slow"
-IN_VIRTUAL_TIME = QUICK + " and not processes"
-TWO_WORKERS = ("-n", "2", "--dist", "loadfile")
-SAME_ORDER = "PYTHONHASHSEED=0"  # of sets, so that each run of a simulated cluster is the same
+CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+CLUSTERS = min(max(3, CORES * 3 // 2), 6)
+ON_HOSTS = f"-v --durations=100 -n {CLUSTERS} --no-loadscope-reorder"
+UNIT = "tests/unit tests/released"
+# Without sys.monitoring, it would cost a third of the time.
+COVERAGE = f"--cov={QUORUM} --cov-report=term --cov-fail-under=95" if HAS_MONITORING else ""
+IN_CI = "not every_core and not slow and not large"
 RETRY_MARKED = "AETHER_RETRY=1"  # see retries.py
 
 
@@ -98,8 +76,8 @@ class Part:
 
     name: str
     what: str
-    arguments: tuple[str, ...]
-    always: bool = True  # also without --all
+    arguments: str  # as in a shell
+    always: bool = False  # also without --all
     beside: bool = False  # it only computes, with the processor time that other parts leave
     settings: tuple[str, ...] = ()  # of the environment, as NAME=VALUE
 
@@ -107,123 +85,89 @@ class Part:
 PARTS = (
     Part(
         "tree",
-        "ansible-lint, ruff, mypy, and what must or must not be in the tree",
-        ("tests/tree", "-m", "not slow"),
+        "ruff, mypy, and what must or must not be in the tree",
+        f"tests/tree --ignore={LINT} -m 'not slow'",
+        always=True,
         beside=True,
     ),
     Part(
         "unit",
         "decisions, client and operations, in virtual time",
-        (
-            *UNIT,
-            "--ignore=" + LARGE,
-            "-m",
-            IN_VIRTUAL_TIME + " and not lengthy",
-            *COVERAGE,
-            *TWO_WORKERS,
-        ),
+        f"{UNIT} -m quick -n logical {COVERAGE}",
+        always=True,
         beside=True,
-        settings=(SAME_ORDER,),
     ),
     Part(
         "gates",
         "each safety condition is true and false, and gates fail on hosts that need no root",
-        ("tests/gates", "-m", "not slow and not processes", "-n", "2"),
+        "tests/gates -m quick -n logical --dist=load",
+        always=True,
     ),
     Part(
         "runbook",
         "the scaling runbook: in Molecule on sandbox hosts, else as the quickstart",
-        (*MAIN_JOB, "-v"),
+        f"{MAIN_JOB} -v",
+        always=True,
         settings=(RETRY_MARKED,),
     ),
     Part(
         "processes",
         "further gates, and unit tests that wait for programs such as ansible-playbook",
-        (*UNIT, "tests/gates", "--ignore=" + LARGE, "-m", QUICK + " and processes"),
-        always=False,
+        f"{UNIT} tests/gates -m 'processes and {IN_CI}'",
         settings=(RETRY_MARKED,),
     ),
     Part(
         "lengthy",
         "further unit tests, such as those of monitoring and of several slices",
-        (*UNIT, "-m", IN_VIRTUAL_TIME + " and lengthy"),
-        always=False,
-        beside=True,
-        settings=(SAME_ORDER,),
-    ),
-    Part(
-        "sanity",
-        "the quick checks of ansible-test sanity",
-        (SANITY,),
-        always=False,
+        f"{UNIT} tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
         beside=True,
     ),
-    Part(
-        "quickstart",
-        "bin/quickstart without privileges",
-        (QUICKSTART, "-v"),
-        always=False,
-    ),
+    Part("ansible-lint", "its profile production", f"{LINT} -m 'not slow'", beside=True),
+    Part("sanity", "the quick checks of ansible-test sanity", SANITY, beside=True),
+    Part("quickstart", "bin/quickstart without privileges", f"{QUICKSTART} -v"),
     Part(
         "switchover",
         "one switchover under requests, and a second run without a change",
-        (SWITCHOVER, "-v"),
-        always=False,
+        f"tests/faults/{SWITCHOVER} -v",
     ),
     Part(
         "plays",
         "the roles, disasters, and each playbook except the runbook's and switchover",
-        (ROLES, *PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
-        always=False,
+        f"{ROLES} {' '.join(PLAYS)} -m 'not slow and not in_molecule' {ON_HOSTS}",
         settings=(RETRY_MARKED,),
     ),
     Part(
         "again",
         "no playbook of the manual changes anything with --check, or in a second run",
-        (*OF_README, *THREE_AT_A_TIME),
-        always=False,
+        f"{' '.join(OF_README)} {ON_HOSTS}",
         settings=(RETRY_MARKED, "AETHER_PLAYS_AGAIN=1"),
     ),
     Part(
         "slow",
         "long series, the playbook recover, and further runs of playbooks",
-        (*UNIT, "tests/tree", "tests/gates", "tests/plays", "-m", "slow", *THREE_AT_A_TIME),
-        always=False,
+        f"{UNIT} tests/tree tests/gates tests/plays -m slow {ON_HOSTS}",
         settings=(RETRY_MARKED,),
     ),
-    Part(
-        "large",
-        "simulated nodes grow from 3 to 15 members, and shrink again",
-        (LARGE,),
-        always=False,
-    ),
-    Part(
-        "mutants",
-        "the unit tests notice small faults in the decisions about safety",
-        ("tests/mutants",),
-        always=False,
-    ),
+    Part("large", "simulated nodes grow to 15 members, and shrink again", "tests/unit -m large"),
+    Part("mutants", "the unit tests notice small faults in safety decisions", "tests/mutants"),
     Part(
         "contract",
         "the simulated node against recordings of the product",
-        ("tests/contract", "-n", "4"),
-        always=False,
-        settings=(RETRY_MARKED, SAME_ORDER),
+        f"tests/contract -n {2 * CORES} --dist=load",
+        settings=(RETRY_MARKED,),
     ),
     Part(
         "faults",
         "everything that may go wrong, the quickstart, more Molecule; writes docs/faults.md",
-        (*SCENARIOS, *FAULT_TESTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS),
-        always=False,
+        f"{SCENARIOS} {' '.join(FAULT_TESTS)} {ON_HOSTS} --faults-table={FAULTS}",
     ),
     Part(
         "ecosystem",
         "each core, ansible-test, Galaxy's importer, the documentation and its examples",
-        ("tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME),
-        always=False,
+        f"tests/ecosystem --ignore={SANITY} -v --durations=100 -n 2",
     ),
 )
-FORMER = {"lint": "tree", "sandbox": "faults"}
+FORMER = {"lint": ("tree", "ansible-lint"), "sandbox": ("faults",)}
 
 
 @dataclass(frozen=True)
@@ -239,16 +183,17 @@ def say(text: str) -> None:
     print(f"{text}\n", end="", flush=True)
 
 
-def progress_file(part: Part) -> Path:
-    """It exists while the part runs."""
-    return REPORTS / f"{part.name}.progress"
+def log_of(part: Part) -> Path:
+    """It exists while the part runs. Only one that runs beside others writes there."""
+    return REPORTS / f"{part.name}.log"
 
 
 def progress_line(parts: list[Part], seconds: float) -> str:
     running = []
     for part in parts:
         with suppress(FileNotFoundError):
-            running.append(f"{part.name}: {progress_file(part).read_text() or 'running'}")
+            shares = re.findall(rb"(\d+%)\]", log_of(part).read_bytes()) or [b"running"]
+            running.append(f"{part.name}: {shares[-1].decode()}")
     return f"--- after {seconds:.0f} s: {', '.join(running)}"
 
 
@@ -263,7 +208,7 @@ def showing_progress(parts: list[Part], every: float = PROGRESS_EVERY) -> Iterat
             say(f"\n{progress_line(parts, time.monotonic() - start)}")
 
     for part in parts:
-        progress_file(part).unlink(missing_ok=True)  # of a run that was stopped
+        log_of(part).unlink(missing_ok=True)  # of a run that was stopped
     thread = threading.Thread(target=show)
     thread.start()
     try:
@@ -298,7 +243,7 @@ def keeping_results(parts: list[Part], continues: bool) -> list[Part]:
                 kept.unlink(missing_ok=True)
             elif not kept.exists():
                 say(f"{part.name} has no results of {version}, so it runs from its beginning.")
-            part = replace(part, arguments=(*part.arguments, f"--kept={kept}"))
+            part = replace(part, arguments=f"{part.arguments} --kept={shlex.quote(str(kept))}")
         prepared.append(part)
     return prepared
 
@@ -309,19 +254,21 @@ def run_part(part: Part) -> Finished:
     start = time.monotonic()
     report = REPORTS / f"{part.name}.xml"
     report.unlink(missing_ok=True)
-    progress_file(part).write_text("starting")
     priority = ("nice", "-n", "10") if part.beside else ()
-    command = ["env", *part.settings, *priority, sys.executable, "-m", "pytest", *part.arguments]
+    command = ["env", *part.settings, *priority, sys.executable, "-m", "pytest"]
+    command += shlex.split(part.arguments)
     command += ["--color=no", "-rfER", "-p", "no:cacheprovider", f"--junitxml={report}"]
-    command.append(f"--progress={progress_file(part)}")
     if "-v" not in command:
         command.append("-q")
-    captured = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} if part.beside else {}
-    done = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, text=True, **captured)
-    progress_file(part).unlink(missing_ok=True)
+    with log_of(part).open("w+", errors="replace") as log:
+        captured = {"stdout": log, "stderr": log} if part.beside else {}
+        done = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, **captured)
+        log.seek(0)
+        output = log.read()
+    log_of(part).unlink(missing_ok=True)
     outcome = read_outcome(report, done.returncode)
     seconds = time.monotonic() - start
-    say(f"\n{done.stdout or ''}=== {part.name}: {outcome} in {seconds:.0f} s")
+    say(f"\n{output}=== {part.name}: {outcome} in {seconds:.0f} s")
     return Finished(outcome, seconds)
 
 
@@ -337,7 +284,7 @@ def run_parts(parts: list[Part]) -> dict[str, Finished]:
 
 
 def parse(argv: list[str]) -> argparse.Namespace:
-    parts = "".join(f"  {part.name:<10} {part.what}\n" for part in PARTS)
+    parts = "".join(f"  {part.name:<12} {part.what}\n" for part in PARTS)
     parser = argparse.ArgumentParser(
         prog="bin/test",
         description="Run the parts that are quick enough for every change, or those named.",
@@ -354,7 +301,8 @@ def parse(argv: list[str]) -> argparse.Namespace:
     parser.add_argument("parts", nargs="*", metavar="PART", help="a part, or a file of tests")
     options = parser.parse_args(argv)
     options.files = [name for name in options.parts if "/" in name]
-    options.parts = [FORMER.get(name, name) for name in options.parts if "/" not in name]
+    names = [name for name in options.parts if "/" not in name]
+    options.parts = [part for name in names for part in FORMER.get(name, [name])]
     if options.continues and not version_of_code():
         parser.error("--continue needs git and a clone, to know that the code is the same")
     known = [part.name for part in PARTS]
@@ -368,35 +316,27 @@ def chosen_parts(options: argparse.Namespace) -> list[Part]:
         return [part for part in PARTS if part.always or options.all]
     chosen = [part for part in PARTS if part.name in options.parts]
     if options.files:
-        arguments = tuple(options.files)
+        arguments = f"{shlex.join(options.files)} -m 'quick or not quick'"  # also a whole folder
         if any(name.startswith("tests/faults") for name in options.files):
-            arguments += ("--faults-table-lines=" + FAULTS,)  # they renew only their own lines
+            arguments += f" --faults-table-lines={FAULTS}"  # they renew only their own lines
         chosen.append(Part("chosen", " ".join(options.files), arguments))
     return chosen
 
 
-def keep_compiled_code() -> None:
-    """Ansible shares the processors with all nodes, so it should take little of them."""
-    if os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1"):
-        os.environ["AETHER_COMPILED"] = str(ROOT / ".dev" / "compiled")
-        paths = [str(ROOT / "tests" / "sandbox" / "compiled"), os.environ.get("PYTHONPATH")]
-        os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, paths))
-
-
 def set_environment(is_all: bool) -> None:
     os.environ.setdefault("PYTHONUNBUFFERED", "1")
-    keep_compiled_code()
-    if sys.version_info >= (3, 12):
-        os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default costs a third of the time
+    os.environ.setdefault(
+        "PYTHONHASHSEED", "0"
+    )  # tests/conftest.py is too late for its own process
+    if HAS_MONITORING:
+        os.environ.setdefault("COVERAGE_CORE", "sysmon")
     if is_all:
-        os.environ.setdefault(
-            "AETHER_SEQUENCES", "1000"
-        )  # tests/unit/module_utils/generations/rc4/test_sequences_of_rc4.py
+        os.environ.setdefault("AETHER_SEQUENCES", "1000")  # for test_sequences_of_rc4.py
 
 
 def main(argv: list[str]) -> int:
+    keep_compiled_code()
     if argv[:1] == ["real"]:
-        keep_compiled_code()
         return subprocess.run([sys.executable, "tests/real/run.py", *argv[1:]], cwd=ROOT).returncode
     options = parse(argv)
     REPORTS.mkdir(parents=True, exist_ok=True)
@@ -406,8 +346,8 @@ def main(argv: list[str]) -> int:
     total = sum((done.outcome for done in results.values()), Outcome())
     print("", *total.remarks(), sep="\n")
     for name, done in results.items():
-        print(f"{name:<10} {done.seconds:5.0f} s  {done.outcome}")
-    print(f"{'together':<10} {time.monotonic() - start:5.0f} s  {total}")
+        print(f"{name:<12} {done.seconds:5.0f} s  {done.outcome}")
+    print(f"{'together':<12} {time.monotonic() - start:5.0f} s  {total}")
     print(f"{total.passed} passed, {total.failed} failed")
     return 0 if total.passed and not total.failed else 1
 

@@ -13,7 +13,6 @@ import shutil
 import subprocess
 import sys
 import time
-from collections import Counter
 from itertools import pairwise
 from pathlib import Path
 
@@ -196,16 +195,16 @@ def test_a_run_without_a_report_has_failed(tmp_path):
 def test_progress_is_shown_while_only_a_silent_part_is_left(tmp_path, monkeypatch, capsys):
     runner = runpy.run_path(str(ROOT / "tests/tools/run.py"))
 
-    def silent_pytest(command, **_options):
+    def silent_pytest(command, stdout=None, **_options):
         if "nice" in command:
-            (tmp_path / "tree.progress").write_text("1 of 2 tests")
+            print("... [ 25%]\n... [ 50%]", file=stdout, flush=True)
             time.sleep(100)
         return subprocess.CompletedProcess(command, 0)
 
     monkeypatch.setitem(runner["run_parts"].__globals__, "REPORTS", tmp_path)
     monkeypatch.setattr(subprocess, "run", silent_pytest)
     runner["run_parts"]([part for part in runner["PARTS"] if part.name in ("tree", "gates")])
-    shown = re.findall(r"^--- after (\d+) s: tree: 1 of 2 tests$", capsys.readouterr().out, re.M)
+    shown = re.findall(r"^--- after (\d+) s: tree: 50%$", capsys.readouterr().out, re.M)
     moments = [0, *map(int, shown), 100]
     assert max(later - earlier for earlier, later in pairwise(moments)) <= 30
 
@@ -259,9 +258,28 @@ def test_a_pure_test_in_the_same_file_has_none(request):
     assert request.node.get_closest_marker("retry") is None
 
 
-def test_no_part_has_two_test_files_of_the_same_name():
-    """pytest cannot import both, and a part that CI does not run would stay broken unnoticed."""
-    for part in runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]:
-        folders = [ROOT / word for word in part.arguments if word.startswith("tests/")]
-        names = Counter(file.name for folder in folders for file in folder.rglob("test_*.py"))
-        assert [name for name, count in names.items() if count > 1] == [], part.name
+def collected(*words):
+    """Return the tests that the command pytest selects, without any variable."""
+    command = [Path(sys.executable).with_name("pytest"), "--collect-only", "-q", *words]
+    done = subprocess.run(command, cwd=ROOT, env={}, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout[-4000:] + done.stderr
+    return {line for line in done.stdout.splitlines() if line.startswith("tests/")}
+
+
+@pytest.mark.processes
+def test_pytest_can_import_all_tests_and_selects_the_quick_ones():
+    """Else a part that CI does not run would stay broken unnoticed."""
+    longer, quick = collected("-m", "not quick"), collected()
+    assert {test.split("/")[1] for test in quick} <= {"unit", "released", "gates"}
+    assert {test.split("/")[1] for test in longer} >= {"unit", "gates", "plays", "faults"}
+    this_file = str(Path(__file__).relative_to(ROOT))
+    assert f"{this_file}::test_one_in_virtual_time_has_none" in quick - longer
+    assert f"{this_file}::test_ci_may_not_skip_the_sandbox" in longer - quick
+
+
+@pytest.mark.processes
+@pytest.mark.parametrize(("name", "is_whole"), [("", False), ("test_test_runner.py", True)])
+def test_a_file_runs_whole_and_a_folder_its_quick_tests(name, is_whole):
+    names = {test.rpartition("::")[2] for test in collected(f"tests/unit/harness/{name}")}
+    assert "test_one_in_virtual_time_has_none" in names
+    assert ("test_ci_may_not_skip_the_sandbox" in names) == is_whole

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
 )
@@ -13,6 +14,8 @@ from simnode.testing import SimCluster
 from support.clusters.fakes import run
 from support.hosts.node_hosts import SHOP, Host, change
 from support.plays.planning import planned
+
+pytestmark = pytest.mark.large
 
 STATES = {"join": "started", "restart": "restarted", "stop": "stopped"}
 FIFTEEN = ["n%d" % number for number in range(1, 16)]
