@@ -47,15 +47,30 @@ def pending(
     return found
 
 
+def if_it_hangs(section: str) -> str:
+    """Advise on a migration that is not over."""
+    return (
+        "If it hangs, apply it to the database yourself, and run migrations with"
+        f" -e aether_migration_baseline={section} to mark it as done."
+    )
+
+
+def after_failure(section: str) -> str:
+    """Advise on a migration that has failed."""
+    return (
+        "Deploy a corrected migration. If the cause was elsewhere, fix that, and run migrations"
+        f" with -e aether_migration_retry={section}."
+    )
+
+
 def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:
     """No slice becomes active while a migration is not over (docs/product.md 6)."""
     text = (
         "The migration %s of %s is not over. No slice can start meanwhile, and a restart of members"
-        " would stop the application. Wait until it is over. If it hangs, the playbook migrations"
-        " repairs it."
+        " would stop the application. Wait until it is over. %s"
     )
     unfinished = [
-        Finding("migrating", text % (schema.last, section))
+        Finding("migrating", text % (schema.last, section, if_it_hangs(section)))
         for section, schema in sorted(told.items())
         if schema.status in UNFINISHED
     ]
@@ -66,10 +81,10 @@ def holding(told: Mapping[str, Schema]) -> list[Finding]:
     """Failed migrations that keep slices from starting (docs/product-rc4.md 9)."""
     text = (
         "The migration %s of %s has failed, and no instance of %s can start until it is repaired."
-        " Deploy a corrected one, or repair it with the playbook migrations."
+        " %s"
     )
     return [
-        Finding("migrating", text % (schema.last, section, schema.holds))
+        Finding("migrating", text % (schema.last, section, schema.holds, after_failure(section)))
         for section, schema in sorted(told.items())
         if schema.holds
     ]

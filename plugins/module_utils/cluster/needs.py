@@ -134,8 +134,9 @@ MIXED = (  # aether_app_access: public would open the others
     " front that adds a key with the role VIEWER, and deploy with"
     " -e aether_allow_closed_routes=true."
 )
+WITH_TOKENS = "aether_app_access: jwt and app-http.jwks_url in aether_config"
 OPENED = (
-    "Everybody could use %s, which is for signed-in users. Set aether_app_access: jwt, and run"
+    f"Everybody could use %s, which is for signed-in users. Set {WITH_TOKENS}, and run"
     " rolling_restart."
 )
 # Access to the port, the routes whose users it does not serve as it should, why and what to do.
@@ -143,8 +144,8 @@ CLOSED = (
     (
         "open",
         ("authenticated", "role"),
-        "%s would refuse all users: the application's port knows none. Set aether_api_keys, or"
-        " aether_app_access: jwt, and run rolling_restart.",
+        "%s would refuse all users: the application's port knows none. Set aether_api_keys, for"
+        f" users with tokens also {WITH_TOKENS}, and run rolling_restart.",
     ),
     (
         "api_key",
@@ -161,8 +162,8 @@ CLOSED = (
     (
         "public",
         ("role",),
-        "%s would refuse all users: the application's port knows no roles. Set aether_app_access:"
-        " jwt, and run rolling_restart.",
+        "%s would refuse all users: the application's port knows no roles. Set"
+        f" {WITH_TOKENS}, and run rolling_restart.",
     ),
     ("public", ("authenticated",), OPENED),
 )
@@ -238,7 +239,8 @@ def newer_libraries(
     loaded = lowest([*used, *(library for m in manifests for library in m.libraries)])
     text = (
         "%s needs %s, and the nodes keep the version that they load first: %s. Build all slices"
-        " with one version. To change it, run undeploy and %s, and then deploy."
+        " with one version. To change it, run undeploy for each application that uses the library,"
+        " then %s, and then deploy."
     )
     found = []
     for manifest in manifests:

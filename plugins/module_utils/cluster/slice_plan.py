@@ -22,7 +22,7 @@ from ..basics.names import base
 from ..basics.waiting import Waited
 from .blueprints import Blueprint, Document, Slice
 from .look import NO_VIEW, Layout, Look
-from .model import ACTIVE, ON_DUTY, View
+from .model import ACTIVE, View
 from .report import short, some
 
 # Code of a refusal -> the option that overrides it.
@@ -141,9 +141,17 @@ def as_shown(seen: Layout, artifact: str) -> Slice:
 
 
 def plan_scale(
-    seen: Layout, artifact: str, instances: int, allowed: Collection[str] = (), own_minimum: int = 0
+    seen: Layout,
+    artifact: str,
+    instances: int,
+    allowed: Collection[str] = (),
+    own_minimum: int = 0,
+    away: Sequence[str] = (),
 ) -> SlicePlan:
-    """Plan to scale one slice. ``own_minimum``: replaces a minimum that was raised."""
+    """Plan to scale one slice.
+
+    ``own_minimum``: replaces a minimum that was raised. ``away``: of ``members_away``.
+    """
     versions = sorted(a for a in {*seen.targets, *seen.hosts} if base(a) == base(artifact))
     if artifact not in versions and seen.states:
         others = ", ".join(versions) or "nor is another version"
@@ -163,7 +171,7 @@ def plan_scale(
             f" {minimum}. First apply the blueprint, with a lower minAvailable."
         )
         findings.append(Finding("below_minimum", sentence))
-    plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed)
+    plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed, away)
     if now.instances == instances:
         return replace(plan, artifact=artifact)
     differences = {artifact: f"{artifact}: {now.instances} -> {instances}"}
@@ -178,6 +186,7 @@ def plan_apply(
     documents: Sequence[Document],
     blueprint: Blueprint,
     allowed: Collection[str] = (),
+    away: Sequence[str] = (),
 ) -> SlicePlan:
     """Plan to apply a whole blueprint. Slices that it does not have must go."""
     own = next((d for d in documents if d.id == blueprint.id), Document(blueprint.id, {}))
@@ -202,7 +211,7 @@ def plan_apply(
         findings.append(_dropping(own, dropped, allowed))
         step = "replace"
     return replace(
-        _placed(seen, blueprint.slices, removed, findings, allowed),
+        _placed(seen, blueprint.slices, removed, findings, allowed, away),
         step=step,
         id=blueprint.id,
         blueprint=blueprint,
@@ -234,11 +243,12 @@ def _placed(
     removed: Sequence[str] = (),
     findings: Sequence[Finding] = (),
     allowed: Collection[str] = (),
+    away: Sequence[str] = (),
 ) -> SlicePlan:
     """Begin a plan with its counts and refusals. A node on duty has room for one instance."""
     room = len(seen.on_duty)
     slices = [*(Slice(artifact, 0, 0) for artifact in removed), *staying]
-    crowded = [_unplaceable(seen, entry) for entry in staying if entry.instances > room]
+    crowded = [_unplaceable(seen, entry, away) for entry in staying if entry.instances > room]
     return SlicePlan(
         before={entry.artifact: as_shown(seen, entry.artifact) for entry in slices},
         slices={entry.artifact: entry for entry in slices},
@@ -300,16 +310,31 @@ def _dropping(own: Document, dropped: Sequence[str], allowed: Collection[str]) -
     )
 
 
-def _unplaceable(seen: Layout, entry: Slice) -> Finding:
+def members_away(look: Look) -> list[str]:
+    """Say for each member that can take no instance why that is so."""
+    in_lists = frozenset[str]().union(*(look.peer_lists[view.id] for view in look.reliable))
+    reasons = []
+    for member in sorted(in_lists.difference(look.retired, look.layout.on_duty)):
+        view = look.view(member)
+        if member in look.absent:
+            reasons.append(f"{member} is not in the inventory")
+        elif view and view.answers:
+            reasons.append(f"{member} is not on duty")
+        else:
+            reasons.append(f"{member} does not answer")
+    return reasons
+
+
+def _unplaceable(seen: Layout, entry: Slice, away: Sequence[str]) -> Finding:
+    """New nodes are only advised for the instances that all members together cannot run."""
     room = len(seen.on_duty)
-    off_duty = sorted(node for node, state in seen.states.items() if state != ON_DUTY)
-    alternative = f", or put {', '.join(off_duty)} back on duty" if off_duty else ""
-    return Finding(
-        "unplaceable",
-        f"{entry.artifact} needs a node on duty for each of {entry.instances} instances, and there"
-        f" are {room}. You need to increase slice capacity by {entry.instances - room} (playbook"
-        f" add_node){alternative}.",
-    )
+    lack = f"{entry.artifact} needs a node on duty for each of {entry.instances} instances"
+    sentences = [f"{lack}, and there are {room}."]
+    if away:
+        sentences.append(f"{', and '.join(away)}. Run status, which prints the command that helps.")
+    if (too_many := entry.instances - room - len(away)) > 0:
+        sentences.append(f"You need to increase slice capacity by {too_many} (playbook add_node).")
+    return Finding("unplaceable", " ".join(sentences))
 
 
 def lacking(look: Look, plan: SlicePlan) -> list[str]:

@@ -44,7 +44,10 @@ def obstacles(
     for side in (source, target) if stages else ():
         for host in side.hosts:
             if host.foreign:
-                sentence = f"{host.name} has a node that was installed by hand. Run adopt first."
+                sentence = (
+                    f"{host.name} has a node that was installed by hand. Run adopt with"
+                    f" -e aether_group={side.group} first."
+                )
                 yield Finding("not_switchable", sentence)
     if BUILD in stages or COMPARE in stages:
         yield from _incomplete(source, target)
@@ -85,7 +88,10 @@ def _in_use(target: Side) -> Iterator[Finding]:
         reason = "has saved applications of its own"
     else:
         return
-    sentence = f"{target.group} {reason}. Check aether_to, or remove that cluster with uninstall."
+    sentence = (
+        f"{target.group} {reason}. Check aether_to. To remove that cluster, run uninstall with"
+        f" -e aether_group={target.group}."
+    )
     yield Finding("target_in_use", sentence)
 
 
@@ -113,7 +119,8 @@ def _too_small(source: Side, target: Side, ruled: Collection[str]) -> Iterator[F
             yield Finding(
                 "no_place",
                 f"{artifact} has {count} instances, and the {size} members of {target.group} run"
-                f" one each. Scale it to {size} on {source.group} first, with scale_slices, or set"
+                f" one each. First run scale_slices with -e aether_group={source.group}"
+                f" -e aether_artifact={artifact} -e aether_instances={size}, or set"
                 f" aether_slice_instances for {target.group}.",
             )
 

@@ -142,7 +142,7 @@ def _wrong_direction(source: Side, target: Side, request: Request) -> Iterator[s
         yield (
             f"{new} still runs with its previous state. To return to that, add"
             f" -e aether_rollback=true. To rebuild {new}, stop it first: run switchover with"
-            f" -e aether_from={new} -e aether_to={old}."
+            f" -e aether_from={new} -e aether_to={old} -e aether_keep_source=false."
         )
 
 

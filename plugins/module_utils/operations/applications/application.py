@@ -11,7 +11,7 @@ from textwrap import wrap
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options
-from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED
+from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED, if_it_hangs
 from ...cluster.report import WIDTH, columns
 from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
@@ -94,11 +94,8 @@ def _repair(name: str, params: Options, session: Session) -> str:
         text = "The cluster knows no migration of %s. It knows those of: %s."
         found.append(Finding("no_migration", text % (name, ", ".join(sorted(told)) or "none")))
     elif params["retry"] and known.status in UNFINISHED:
-        text = (
-            "The migration %s of %s is not over, and only one that has failed can run again. If it"
-            " hangs, use 'baseline': it counts as done then, so apply it yourself."
-        )
-        found.append(Finding("migrating", text % (known.last, name)))
+        text = "The migration %s of %s is not over, and only one that has failed can run again. %s"
+        found.append(Finding("migrating", text % (known.last, name, if_it_hangs(name))))
     if found:
         raise refused(found)
     version = known.version if params["version"] is None else params["version"]

@@ -15,7 +15,7 @@ from collections.abc import Sequence
 
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
-from ...cluster.migrations import COMPLETED, FAILED, Schema
+from ...cluster.migrations import COMPLETED, FAILED, Schema, after_failure, if_it_hangs
 from ...cluster.slice_plan import Policy
 from ...host.jars.slice_jar import BLUEPRINT, BlueprintJar, with_entry
 from ..session import Session
@@ -74,10 +74,7 @@ def _start(session: Session, deployment: Deployment, jar: BlueprintJar, running:
 def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
     """Until the migrations of these databases are completed. Raises AetherError."""
     failing = {section: Lasting() for section in sections}
-    advice = (
-        "The databases are not migrated: %s. The new version does not run. Correct the migration"
-        " and deploy it again, or repair it with the playbook migrations."
-    )
+    not_migrated = "The databases are not migrated: %s. The new version does not run. %s"
 
     def poll() -> Polled:
         told = ask(session, session.dialect.schemas)
@@ -87,14 +84,18 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
                 reason = why_failed(session, section).rstrip(".")
                 text = "%s has failed: %s" % (schema.last, reason)
                 held = " Until then no instance of %s can start." % schema.holds
-                raise AetherError("not_migrated", advice % text + (schema.holds and held))
+                message = not_migrated % (text, after_failure(section))
+                raise AetherError("not_migrated", message + (schema.holds and held))
         words = ["%s %s" % (section, schema.status.lower()) for section, schema in found.items()]
         return all(schema.status == COMPLETED for schema in found.values()), ", ".join(words)
 
     waited = session.wait(poll, timeout)
     if not waited.met:
         text = "after %.0f s, %s" % (waited.seconds, waited.last)
-        raise AetherError("not_migrated", advice % text)
+        told = ask(session, session.dialect.schemas)
+        unfinished = [name for name in sections if told.get(name, UNKNOWN).status != COMPLETED]
+        advice = " ".join([*map(if_it_hangs, unfinished[:1]), "Then deploy again."])
+        raise AetherError("not_migrated", not_migrated % (text, advice))
 
 
 def why_failed(session: Session, section: str) -> str:

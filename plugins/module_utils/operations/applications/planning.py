@@ -20,7 +20,14 @@ from ...cluster.blueprints import Blueprint, Document, Slice
 from ...cluster.failures import removed_by_product
 from ...cluster.look import Layout, Look
 from ...cluster.refusals import unsafe_to_write
-from ...cluster.slice_plan import Policy, SlicePlan, plan_apply, plan_delete, plan_scale
+from ...cluster.slice_plan import (
+    Policy,
+    SlicePlan,
+    members_away,
+    plan_apply,
+    plan_delete,
+    plan_scale,
+)
 from ...cluster.succession import running_version, with_id
 from ..session import Session
 from ..step_log import StepLog
@@ -50,7 +57,8 @@ def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy
         own_minimum = session.slice_rules.own_minimum(artifact) or instances
         if session.dialect.FLOOR.holds_counts and artifact in read_held_slices(session):
             own_minimum = max(own_minimum, instances)
-    plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum)
+    away = members_away(session.last)
+    plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum, away)
     # The cluster itself refuses to scale so far.
     too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
     return _if_writable(session, replace(plan, policy=policy, remarks=(*plan.remarks, *too_few)))
@@ -90,7 +98,7 @@ def compare_blueprint(
     """Plan by the slices alone, without a request."""
     seen = layout_of(session)
     owners = session.slice_rules.owners(documents, blueprint.id, seen.targets)
-    plan = plan_apply(seen, owners, blueprint, policy.allowed)
+    plan = plan_apply(seen, owners, blueprint, policy.allowed, members_away(session.last))
     return replace(plan, policy=policy, documents=tuple(documents))
 
 

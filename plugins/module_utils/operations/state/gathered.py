@@ -275,8 +275,10 @@ class Gathered:
         # A member without a majority hides its state, except configuration overrides.
         is_ready = any(view.ready for view in self.look.answering)
         is_hidden = not (is_ready or replace(self.state, overrides={}).anything(self.defaults))
-        found = losses(self.state, files, overrides, self.unreadable, is_hidden)
-        return [replace(loss, option="aether_state_allow=%s" % loss.code) for loss in found]
+        found = list(losses(self.state, files, overrides, self.unreadable, is_hidden))
+        # With all codes, because a variable has only one value in a command.
+        option = f"aether_state_allow={','.join(sorted({loss.code for loss in found}))}"
+        return [replace(loss, option=option) for loss in found]
 
     def tie(self) -> str:
         """Why it is unclear which state counts. Empty if it is clear."""

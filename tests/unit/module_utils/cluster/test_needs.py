@@ -14,6 +14,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs im
     Route,
     refusals_of,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.configuration import (
+    configure,
+)
 
 CART, PAY = "org.example:cart:1.1.0", "org.example:pay:1.0.0"
 FRONT = Route("GET", "/cart/{id:Long}", "public")
@@ -109,6 +112,16 @@ def test_routes_that_the_port_would_close_or_open(access, codes):
 def test_no_advice_opens_routes_that_are_for_users(routes, advice):
     [(_code, text)] = refused(Manifest(CART, routes=routes), members=[member(access="api_key")])
     assert advice in text and ("aether_app_access" in text) is (routes == (FRONT,))
+
+
+@pytest.mark.parametrize(("access", "route"), [("open", OWN), ("public", OWN), ("public", SAFE)])
+def test_the_advised_settings_for_tokens_are_accepted(access, route):
+    [(_code, text)] = refused(Manifest(CART, routes=(route,)), members=[member(access=access)])
+    assert "aether_app_access: jwt" in text
+    has_keys = access == "public" or "Set aether_api_keys, for" in text
+    url = {"app-http": {"jwks_url": "https://login.example.org/keys"}}
+    advised = url if "app-http.jwks_url in aether_config" in text else {}
+    assert not configure({}, advised, "jwt", has_keys).errors
 
 
 def test_routes_that_the_cluster_has_already_are_no_reason():

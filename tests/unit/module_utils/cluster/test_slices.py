@@ -131,8 +131,10 @@ def test_what_scaling_is_refused_for():
 
 def test_a_node_off_duty_is_no_room_and_is_named():
     views = [member(n, THREE, lifecycle={"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}, targets={CART: 2}, minimums={CART: 1}, instances=(Instance(CART, "n1", "ACTIVE"), Instance(CART, "n2", "ACTIVE"))) for n in THREE]
-    plan = slice_plan.plan_scale(seen(cluster(*views)), CART, 3)
-    assert codes(plan) == ["unplaceable"] and "put n3 back on duty" in plan.refusals[0].sentence and "by 1 " in plan.refusals[0].sentence
+    look = cluster(*views)
+    plan = slice_plan.plan_scale(seen(look), CART, 3, away=slice_plan.members_away(look))
+    assert codes(plan) == ["unplaceable"]
+    assert "there are 2. n3 is not on duty. Run status" in plan.refusals[0].sentence
 
 
 def test_a_blueprint_that_is_there_changes_nothing():

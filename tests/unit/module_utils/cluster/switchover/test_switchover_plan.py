@@ -4,6 +4,7 @@
 
 """The decisions of a switchover: what is left to do, what is refused, and who serves meanwhile."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -199,6 +200,41 @@ def test_obstacles_of_the_source(survey, has_hooks, expected):
         "blue", "active", "active", survey=replace(SERVING, **survey), has_hooks=has_hooks
     )
     assert codes(source, side("green", NEW, has_hooks=has_hooks)) == expected
+
+
+def test_the_command_that_stops_a_kept_cluster_does_so_whatever_the_inventory_says():
+    blue, green = side("blue", "active"), side("green", "kept")
+    (refusal,) = plan_switchover(blue, green, Request(keep_source=True)).refusals
+    advised = dict(re.findall(r"-e aether_(\w+)=(\w+)", refusal.sentence.partition("stop it")[2]))
+    assert (advised["from"], advised["to"]) == ("green", "blue")
+    request = Request(keep_source=advised.get("keep_source", "true") == "true")
+    assert "stop" in plan_switchover(green, blue, request).stages
+
+
+CROWDED = replace(SERVING, counts={"g:cart:1": 2}, declared={"g:cart:1": 2})
+
+
+@pytest.mark.parametrize(
+    ("source", "target", "command"),
+    [
+        (side("blue", "active"), side("green", "active"), "uninstall with -e aether_group=green"),
+        (
+            side("blue", "active", foreign=["a unit"]),
+            side("green", NEW),
+            "adopt with -e aether_group=blue",
+        ),
+        (
+            side("blue", "active", "active", survey=CROWDED),
+            side("green", NEW),
+            "scale_slices with -e aether_group=blue -e aether_artifact=g:cart:1"
+            " -e aether_instances=1",
+        ),
+    ],
+)
+def test_an_advised_playbook_names_its_cluster(source, target, command):
+    """Without aether_group it would run on aether_nodes, which may be the other cluster."""
+    (refusal,) = checks.obstacles(source, target, ["build"])
+    assert command in refusal.sentence
 
 
 def test_the_plan_names_what_runs_twice_and_what_is_lost():

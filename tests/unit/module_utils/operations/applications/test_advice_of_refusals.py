@@ -1,0 +1,288 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Cause each refusal about applications, and do what it says, also while one member is down."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    application,
+    blueprint,
+    deploy,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    artifact as artifact_module,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
+    note_of,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import as_list
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import option_names
+from support.clusters import routed
+from support.clusters.deploying import QUICK, members
+from support.clusters.routed import artifact
+from support.files.slice_jars import blueprint_jar, slice_jar
+from support.hosts.disks import run
+
+pytestmark = pytest.mark.usefixtures("quick_deployments")
+MODULES = {
+    application: "aether_application",
+    blueprint: "aether_blueprint",
+    deploy: "aether_deploy",
+    state: "aether_state",
+}
+EXTRA_VARIABLE = re.compile(r"\b(aether_\w+)=([\w,.]*\w)")
+CART = artifact("cart")
+
+
+class User:
+    """Has deployed the application "shop" with two instances of the slice "cart"."""
+
+    def __init__(self, cluster, folder):
+        self.cluster = cluster
+        self.folder = folder
+        self.is_short = False  # of a member
+        self.run(deploy, **self.build("1.0.0", cart=2))
+
+    def build(self, version, application_name="shop", needs=(), has_routes=True, **counts):
+        """Write a blueprint and its JARs. Returns the options that deploy them."""
+        for name in counts:
+            routes = [("GET", f"/{name}", "public")] if has_routes else []
+            slice_jar(self.folder / f"{name}-{version}.jar", artifact(name, version), needs, routes)
+        file = self.folder / f"{application_name}.toml"
+        file.write_text(routed.blueprint(application_name, version, **counts))
+        return {"src": str(file), **QUICK}
+
+    def with_migration(self, version, file_name):
+        options = self.build(version, cart=2)
+        text = Path(options["src"]).read_text()
+        jar = blueprint_jar(self.folder / f"shop-{version}-blueprint.jar", text, file_name)
+        return {**options, "src": str(jar), "migration_timeout": 5.0, "stand_in": False}
+
+    def run(self, operation, **options):
+        return run(operation, self.cluster, self.cluster.disks, **options)
+
+    def refusal(self, operation, **options):
+        """Return the message as a playbook shows it."""
+        with pytest.raises(AetherError) as error:
+            self.run(operation, **options)
+        spec = operation.ARGUMENT_SPEC
+        return option_names.with_variables(error.value.message, MODULES[operation], spec)
+
+    def follow(self, message, operation, **options):
+        """Run with each variable that the message sets. As in Ansible, the last value counts."""
+        by_variable = {v: o for o, v in option_names.variables_of(MODULES[operation]).items()}
+        advised = dict(EXTRA_VARIABLE.findall(message))
+        assert advised, message
+        for variable, value in advised.items():
+            option = by_variable[variable]
+            convert = {"list": as_list, "bool": "true".__eq__, "str": str}
+            options[option] = convert[operation.ARGUMENT_SPEC[option].get("type", "str")](value)
+        return self.run(operation, **options)
+
+    def insist(self, operation, **options):
+        """Get a refusal, and add the variables that it offers."""
+        return self.follow(self.refusal(operation, **options), operation, **options)
+
+    def wanted(self):
+        slices = self.cluster.get("n1", "/api/slices").get("slices", [])
+        return {entry["artifact"]: entry["targetInstances"] for entry in slices}
+
+    def switch(self, **switches):
+        for member in self.cluster.ids[:2] if self.is_short else self.cluster.ids:
+            self.cluster.set(member, **switches)
+
+    def lose_member(self):
+        self.is_short = True
+        self.cluster.stop("n3")
+        self.cluster.disks.down.add("n3")
+        self.cluster.wait(lambda: self.cluster.connected("n1") == 1, "n1 to notice")
+        self.cluster.wait_for_quiet()
+
+
+@pytest.fixture(name="user", params=["complete", "one_member_down"])
+def user_of_three_members(request, tmp_path):
+    with members(tmp_path) as cluster:
+        user = User(cluster, tmp_path)
+        if request.param == "one_member_down":
+            user.lose_member()
+        yield user
+
+
+# --- deploy, scale_slices and undeploy
+
+
+def test_more_instances_than_members(user):
+    message = user.refusal(blueprint, artifact=CART, instances=4)
+    assert "increase slice capacity by 1 (playbook add_node)" in message
+    assert ("n3 does not answer" in message) == user.is_short
+    user.follow(message, blueprint, artifact=CART, instances=4)
+    assert user.wanted() == {CART: 4}
+
+
+def test_a_member_that_is_down_needs_no_new_node(tmp_path):
+    with members(tmp_path) as cluster:
+        user = User(cluster, tmp_path)
+        user.lose_member()
+        options = user.build("1.1.0", cart=3)
+        message = user.refusal(deploy, **options)
+        assert "n3 does not answer. Run status, which prints the command that helps." in message
+        assert "add_node" not in message
+        assert "is deployed" in user.follow(message, deploy, **options)["msg"]
+
+
+def test_a_member_that_is_drained_needs_no_new_node(tmp_path):
+    with members(tmp_path) as cluster:
+        user = User(cluster, tmp_path)
+        cluster.post("n1", "/api/node/drain/n3")
+        path = "/api/node/lifecycle/n3"
+        cluster.wait(lambda: cluster.get("n1", path)["state"] == "DECOMMISSIONED", "the drain")
+        message = user.refusal(blueprint, artifact=CART, instances=3)
+        assert "n3 is not on duty. Run status" in message
+        assert "add_node" not in message
+
+
+def test_a_member_that_the_inventory_lacks_needs_no_new_node(tmp_path):
+    with members(tmp_path) as cluster:
+        user = User(cluster, tmp_path)
+        user.lose_member()
+        known = cluster.endpoint_list(["n1", "n2"])
+        message = user.refusal(blueprint, artifact=CART, instances=3, endpoints=known)
+        assert "n3 is not in the inventory. Run status" in message
+        assert "add_node" not in message
+
+
+def test_a_dropped_slice_takes_two_consents(user):
+    user.run(deploy, **user.build("1.0.0", cart=2, tax=2))
+    options = {**user.build("1.0.0", cart=2), "prune": True}
+    assert "-e aether_prune=true" in user.refusal(deploy, **{**options, "prune": False})
+    user.insist(deploy, **options, allow=["no_routes"])
+    assert user.wanted() == {CART: 2}
+
+
+def test_scale_slices_swaps_a_version_on_request(user):
+    user.build("1.1.0", cart=2)
+    newer = artifact("cart", "1.1.0")
+    user.run(artifact_module, artifact=newer, src=str(user.folder / "cart-1.1.0.jar"))
+    user.insist(blueprint, src=str(user.folder / "shop.toml"))
+    assert user.wanted() == {newer: 2}
+
+
+@pytest.mark.parametrize("allowed", [[], ["no_routes"]])
+def test_two_predictions_are_overridden_by_one_command(user, allowed):
+    options = user.build("1.1.0", needs=[("SqlConnector", "stock")], has_routes=False, cart=2)
+    result = user.insist(deploy, **options, allow=allowed, check_mode=True)
+    assert "would be deployed" in result["msg"]
+
+
+def test_a_missing_jar_is_found_in_the_named_folder(user):
+    options = user.build("1.1.0", cart=2)
+    (user.folder / "target").mkdir()
+    (user.folder / "cart-1.1.0.jar").rename(user.folder / "target" / "cart-1.1.0.jar")
+    elsewhere = user.folder / "blueprints" / "shop.toml"
+    elsewhere.parent.mkdir()
+    options["src"] = str(Path(options["src"]).rename(elsewhere))
+    assert "name its folder in aether_jars" in user.refusal(deploy, **options)
+    user.run(deploy, **options, jars=[str(user.folder / "target")])
+    assert user.wanted() == {artifact("cart", "1.1.0"): 2}
+
+
+def test_a_blueprint_without_its_jars_is_applied_by_deploy(user):
+    options = user.build("1.0.0", "bank", pay=2)
+    assert re.search("with (the playbook )?deploy", user.refusal(blueprint, src=options["src"]))
+    user.run(deploy, **options)
+    assert user.wanted() == {CART: 2, artifact("pay"): 2}
+
+
+def test_a_count_below_the_minimum_needs_another_blueprint(user):
+    text = routed.blueprint("shop", cart=2)
+    user.run(blueprint, content=text.replace("minAvailable = 1", "minAvailable = 2"))
+    assert "with a lower minAvailable" in user.refusal(blueprint, artifact=CART, instances=1)
+    user.run(blueprint, content=text)
+    user.run(blueprint, artifact=CART, instances=1)
+    assert user.wanted() == {CART: 1}
+
+
+def test_an_application_that_another_one_calls_is_removed_last(user):
+    options = user.build("1.0.0", "bank", pay=2)
+    slice_jar(user.folder / "pay-1.0.0.jar", artifact("pay"), calls=["org.example:cart:^1.0.0"])
+    user.run(deploy, **options)
+    message = user.refusal(blueprint, id="org.example:shop", state="absent")
+    (first,) = re.findall(r"needed by (\S+)\. Delete that first", message)
+    for name in (first, "org.example:shop"):
+        user.run(blueprint, id=name, state="absent")
+    assert user.wanted() == {}
+
+
+# --- migrations
+
+
+def test_a_failed_migration_runs_again(user):
+    user.switch(bad_migration="V001")
+    options = user.with_migration("1.1.0", "V001__a.sql")
+    message = user.refusal(deploy, **options)
+    user.switch(bad_migration="")
+    assert user.follow(message, application)["databases"][0]["status"] == "completed"
+    assert "is deployed" in user.run(deploy, **options)["msg"]
+
+
+@pytest.mark.parametrize("refused", ["timeout", "next_deployment", "retry"])
+def test_a_migration_that_hangs_is_marked_as_done(user, refused):
+    user.switch(stuck_migration=True)
+    options = user.with_migration("1.1.0", "V001__a.sql")
+    message = user.refusal(deploy, **options)
+    if refused == "next_deployment":
+        message = user.refusal(deploy, **options).partition("(aether_deploy_allow")[0]
+    elif refused == "retry":
+        message = user.refusal(application, retry="database")
+    user.follow(message, application)
+    assert "is deployed" in user.run(deploy, **options)["msg"]
+
+
+# --- save_state and restore_state
+
+
+def with_two_losses(user):
+    """Another tool has applied a blueprint, and set a value that the API hides."""
+    user.cluster.post("n1", "/api/blueprint", routed.blueprint("shop", cart=1))
+    user.cluster.request("DELETE", "n1", f"/api/config/{note_of(artifact('shop'))}")
+    user.cluster.post("n1", "/api/config", {"key": "my.password", "value": "word"})
+    user.cluster.wait_for_quiet()
+    return {"state": "saved", "path": str(user.folder / "saved")}
+
+
+@pytest.mark.parametrize("allowed", [[], ["override"]])
+def test_two_losses_are_allowed_by_one_command(user, allowed):
+    assert user.insist(state, **with_two_losses(user), allow=allowed)["changed"]
+
+
+def test_what_the_api_hides_is_given_by_the_user(user):
+    options = with_two_losses(user)
+    message = user.refusal(state, **options)
+    assert "in aether_blueprint_files" in message
+    assert "in aether_overrides" in message
+    given = {"overrides": {"my.password": "word"}}
+    file = user.build("1.0.0", cart=1)["src"]
+    user.run(state, **options, **given, blueprint_files=[file])
+
+    user.cluster.request("DELETE", "n1", "/api/config/my.password")
+    user.cluster.wait_for_quiet()
+    assert "in aether_overrides" in user.refusal(state, path=options["path"])
+    assert user.run(state, path=options["path"], **given)["changed"]
+
+
+def test_a_newer_version_is_overwritten_on_request(user):
+    path = str(user.folder / "saved")
+    user.run(state, state="saved", path=path)
+    user.run(deploy, **user.build("1.1.0", cart=2))
+    assert "Give a new directory" in user.refusal(state, state="saved", path=path)
+    assert user.run(state, state="saved", path=f"{path}-2")["changed"]
+    user.insist(state, path=path)
+    assert user.wanted() == {CART: 2}
