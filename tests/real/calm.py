@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A calm cluster shrinks, restarts and rests. Run it with the options of growing.py.
+"""A calm cluster shrinks, restarts, loses a host and rests. Use the options of growing.py.
 
 These scenarios take the members that the one before has left, whatever their ids.
 """
@@ -19,13 +19,18 @@ import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from api_keys import deploying
 from bursts import steps_in
 from cluster import Cluster, ScenarioFailed, ids
-from growing import MESSAGES, MOST_LOST
+from growing import MESSAGES, MOST_LOST, form_with_random_ids, rejections, steps
 from orders import remove
+from promises import reported_undrained
+from replacement import lost_for_good
 from serving import (
     Run,
+    another_version,
     counts,
+    deploy_options,
     extra_vars,
     first_host,
     form_with_keepers,
@@ -39,7 +44,8 @@ from upgrade import build, state_of
 from wanted_counts import lowered_twice
 
 MOST_FAILED = 5  # requests in a whole playbook
-NOT_DRAINED = "without a complete drain"
+MOST_FAILED_IN_REPLACEMENT = 60
+AFTER_DEPLOYMENT = 60  # seconds
 # At DEBUG, it shows each subscription that comes or goes. No other logger is raised, because many
 # lines from the thread that applies decisions may make stale entries likelier.
 SUBSCRIPTIONS_LOGGER = "org.pragmatica.aether.endpoint.TopicSubscriptionRegistry"
@@ -71,11 +77,13 @@ def remove_lowering_once(run: Run, *nodes: str) -> None:
 
     Before the first step, counts may rise and fall, because making room moves instances.
     """
-    remove(run, *nodes)
+    run.change_as_planned(
+        "remove_node", run.cluster.without(*nodes), *extra_vars(aether_remove=nodes)
+    )
     log = Path(run.cluster.lab.more["ANSIBLE_LOG_PATH"]).read_text(encoding="utf-8")
     first_step = min((step.moment for step in steps_in(log)), default=0.0)
     twice = lowered_twice(run.wanted.changes, since=first_step)
-    run.faults += [f"{artifact} was lowered twice" for artifact in sorted(twice)]
+    run.faults += [f"{artifact} had to be lowered twice" for artifact in sorted(twice)]
 
 
 def calm_shrink_killed(cluster: Cluster) -> None:
@@ -117,7 +125,7 @@ def kill_while_making_room(run: Run, leaving: Sequence[str]) -> None:
 def calm_restart(cluster: Cluster) -> None:
     """restart three members that each run every slice"""
     with serving(cluster, 3, any_ids=True), within_limits(cluster, "`rolling_restart` of 3") as run:
-        run.play("rolling_restart")
+        run.change_as_planned("rolling_restart", cluster.members)
 
 
 def calm_upgrade(cluster: Cluster) -> None:
@@ -139,6 +147,50 @@ def calm_upgrade(cluster: Cluster) -> None:
                 require_release(run, release)
             finally:
                 lab.jar = previous
+
+
+def calm_upgrade_after_deploy(cluster: Cluster) -> None:
+    """upgrade three members with random ids, a minute after a new version of the application"""
+    lab = cluster.lab
+    what = "`upgrade` of 3, random ids, a minute after `deploy`"
+    form_with_random_ids(cluster)
+    with serving(cluster, 3, any_ids=True):
+        version = another_version(cluster)
+        newer = build(lab.jar, lab.folder / f"build-{cluster.turns['version']}.jar")
+        with deploying(lab):
+            cluster.play_first("deploy", cluster.members, *deploy_options(version))
+        cluster.deployed = version
+        time.sleep(AFTER_DEPLOYMENT)
+        lab.jar = newer  # later scenarios keep it, as the members do
+        with within_limits(cluster, what, drains_all=False) as run:
+            run.change_as_planned("upgrade", cluster.members)
+            require_release(run, release_of(newer.read_bytes()))
+
+
+def calm_replace(cluster: Cluster) -> None:
+    """replace one of three with random ids at a new address: the middle id, the lowest, the last"""
+    what = "`replace_node` of 1 of 3 at a new address, random ids"
+    form_with_random_ids(cluster)
+    with serving(cluster, 3, any_ids=True):
+        dead = sorted(cluster.members)[(1, 0, 2)[cluster.turns["calm replacement"] % 3]]
+        cluster.turns["calm replacement"] += 1
+        with lost_for_good(cluster, dead) as after:
+            options = extra_vars(aether_replace=dead, aether_confirm_dead=dead)
+            with within_limits(cluster, what, drains_all=False) as run:
+                run.most_failed = MOST_FAILED_IN_REPLACEMENT
+                run.fewest_instances = 1
+                run.change_as_planned("replace_node", after, *options)
+                require_no_overload_after_first_restart(run)
+
+
+def require_no_overload_after_first_restart(run: Run) -> None:
+    planned = steps(run)
+    first_restart = [verb for _at, verb, _node in planned].index("restart")
+    next_step_began = planned[first_restart + 1][0]
+    late = [sent for sent in rejections(run) if sent > next_step_began]
+    print(f"    rejected for overload: {len(rejections(run))}, late: {len(late)}", flush=True)
+    if late:
+        run.faults.append(f"{len(late)} requests were rejected after the first restart")
 
 
 def calm_rest(cluster: Cluster) -> None:
@@ -186,8 +238,8 @@ def rest(cluster: Cluster) -> None:
 
 
 @contextlib.contextmanager
-def within_limits(cluster: Cluster, what: str) -> Iterator[Run]:
-    """Measure a block that must drain each member that it stops, and keep the counts."""
+def within_limits(cluster: Cluster, what: str, drains_all: bool = True) -> Iterator[Run]:
+    """Measure a block that must keep the counts. ``drains_all``: and drain each member it stops."""
     require_topics(cluster)
     level = json.dumps({"logger": SUBSCRIPTIONS_LOGGER, "level": "DEBUG"})
     cluster.lab.request("POST", first_host(cluster), "/api/logging/levels", level)
@@ -198,9 +250,9 @@ def within_limits(cluster: Cluster, what: str) -> Iterator[Run]:
         run.most_lost = MOST_LOST
         yield run
         run.must_run = usual_counts(cluster, len(cluster.members))
-        run.faults += [f"{host} stopped with instances" for host in sorted(run.instances.undrained)]
-        if any(NOT_DRAINED in play.text for play in cluster.lab.results[earlier_plays:]):
-            run.faults.append("the playbook reports an incomplete drain")
+        output = " ".join(play.text for play in cluster.lab.results[earlier_plays:])
+        if drains_all and (run.instances.undrained or reported_undrained(output)):
+            run.faults.append("a member stopped without a complete drain")
 
 
 def leader(cluster: Cluster) -> str:
@@ -229,6 +281,8 @@ SCENARIOS = (
     calm_restart,
     calm_upgrade,
     calm_leader_leaves,
+    calm_upgrade_after_deploy,
+    calm_replace,
     calm_shrink_killed,
     calm_rest,
 )

@@ -127,12 +127,16 @@ class Cluster:
         if self.pair:
             self.pair.sides.wipe()
             self.pair = None
-        forget = "systemctl stop aether-keeper.socket aether-keeper; rm -rf /var/lib/aether-state/*"
         for host in filter(self.lab.pool.powered, self.lab.hosts):  # else site restores the state
-            self.lab.pool.exec(host, "sh", "-c", forget, check=False)
+            self.stop_keeper(host)
         self.lab.empty()
         self.members, self.has_state = {}, False
         self.deployed = None
+
+    def stop_keeper(self, host: str) -> None:
+        """Stop the host's keeper, and delete the states that it has saved."""
+        forget = "systemctl stop aether-keeper.socket aether-keeper; rm -rf /var/lib/aether-state/*"
+        self.lab.pool.exec(host, "sh", "-c", forget, check=False)
 
     def play_first(self, name: str, members: Mapping[str, str], *arguments: str) -> None:
         result = self.play(name, members, *arguments)
@@ -190,6 +194,7 @@ class Cluster:
     def boot_without_node(self, host: str) -> None:
         """For a host whose node is not a member any more. Another node may use it next."""
         self.lab.boot(host)
+        self.stop_keeper(host)
         self.lab.wipe(host)
 
     def wait_until_unseen(self, gone: str, by: str) -> None:

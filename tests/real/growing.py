@@ -59,16 +59,23 @@ def busy_grow_middle_ids(cluster: Cluster) -> None:
 
 def busy_grow_random_ids(cluster: Cluster) -> None:
     """as busy-grow, with random ids, as a cloud's are (see --seed); keeps three such members"""
-    members = list(cluster.members)
-    if len(members) == 3 and all(node.startswith(RANDOM_PREFIX) for node in members):
+    if form_with_random_ids(cluster):
+        new = random_ids(cluster.settings.seed, 5)[3:]
+    else:
         cluster.turns["random ids"] += 1
         new = random_ids(f"{cluster.settings.seed}-{cluster.turns['random ids']}", 2)
-    else:
-        node_ids = random_ids(cluster.settings.seed, 5)
-        members, new = node_ids[:3], node_ids[3:]
-        form_with_keepers(cluster, members)
+    members = list(cluster.members)
     print(f"    ids: {', '.join([*members, *new])}", flush=True)
     grow(cluster, members, new, ", random ids")
+
+
+def form_with_random_ids(cluster: Cluster) -> bool:
+    """Provide three members with random ids, and tell whether that took a new cluster."""
+    members = cluster.members
+    if len(members) == 3 and all(node.startswith(RANDOM_PREFIX) for node in members):
+        return False
+    form_with_keepers(cluster, random_ids(cluster.settings.seed, 5)[:3])
+    return True
 
 
 def random_ids(seed: int | str, count: int) -> list[str]:
@@ -105,7 +112,7 @@ def overloaded_grow(cluster: Cluster) -> None:
 
 def grow(cluster: Cluster, members: Sequence[str], new: Sequence[str], remark: str = "") -> None:
     with growing(cluster, members, new, remark) as (run, grown):
-        run.change("add_node", grown)
+        run.change_as_planned("add_node", grown)
         run.most_failed = MOST_FAILED * sum(verb == "restart" for _at, verb, _node in steps(run))
         if rejections(run):
             run.faults.append(f"{len(rejections(run))} requests were rejected for overload")

@@ -92,6 +92,6 @@ def compare_status(run: Run, number: int) -> None:
     reported = attention(run.cluster)
     if reported:
         print(f"    status: {reported}", flush=True)
-    if lost := next(unanswered(run.cluster), None):
+    if lost := next(unanswered(run.cluster, run.probes), None):
         status = "is not clean" if reported else "is clean"
         run.faults.append(f"after play {number}, {lost}; status {status}")

@@ -9,7 +9,9 @@ For all settings of README, add -e aether_slice_instances=80%.
 
 from __future__ import annotations
 
+import contextlib
 import time
+from collections.abc import Iterator
 
 from cluster import Cluster
 from serving import counts, extra_vars, measured, serving
@@ -21,16 +23,10 @@ def replace_one_of_three(cluster: Cluster) -> None:
     with serving(cluster, 3):
         dead = ("n2", "n3", "n1")[cluster.turns["replacement"] % 3]
         cluster.turns["replacement"] += 1
-        old_host = cluster.members[dead]
-        survivors = cluster.without(dead)
-        after = {**cluster.members, dead: cluster.free_host(dead, cluster.members)}
         before = counts(cluster)
-        cluster.lose_power(dead)
-        for survivor in survivors:
-            cluster.wait_until_unseen(dead, by=survivor)
-        cluster.members = survivors  # the measurement must not ask the lost host
         options = extra_vars(aether_replace=dead, aether_confirm_dead=dead)
-        with measured(cluster, f"`replace_node`: {dead} of 3 at a new address") as run:
+        what = f"`replace_node`: {dead} of 3 at a new address"
+        with lost_for_good(cluster, dead) as after, measured(cluster, what) as run:
             # One member restarts without a drain. What that costs is counted, and has no limit.
             began = time.time()
             try:
@@ -40,8 +36,25 @@ def replace_one_of_three(cluster: Cluster) -> None:
             now = counts(cluster)
             fewer = [artifact for artifact in before if now.get(artifact, 0) < before[artifact]]
             run.faults += [f"{artifact} has fewer instances" for artifact in fewer]
-        cluster.boot_without_node(old_host)
     cluster.members = {}  # other scenarios expect each node on the host of its name
+
+
+@contextlib.contextmanager
+def lost_for_good(cluster: Cluster, dead: str) -> Iterator[dict[str, str]]:
+    """Switch off the member's host, and yield the members with an empty host in its place."""
+    old_host = cluster.members[dead]
+    new_host = cluster.free_host(dead, cluster.members)
+    cluster.stop_keeper(new_host)
+    cluster.lab.wipe(new_host)
+    after = {**cluster.members, dead: new_host}
+    cluster.lose_power(dead)
+    cluster.members = cluster.without(dead)  # a measurement must not ask the lost host
+    try:
+        for survivor in cluster.members:
+            cluster.wait_until_unseen(dead, by=survivor)
+        yield after
+    finally:
+        cluster.boot_without_node(old_host)
 
 
 SCENARIOS = (replace_one_of_three,)

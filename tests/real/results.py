@@ -9,8 +9,7 @@ from __future__ import annotations
 import json
 import re
 import statistics
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -29,6 +28,8 @@ Not every row is measured again for a release, so compare its date with that of 
 * *failed requests*: of all runs together. A client sends 10 requests a second through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
   playbook: 10 to 100 s with `aether_slice_instances`, else 1 to 2 min with topics or `ecommerce`.
+  Then each route and topic is tried on each member. These failures count, too, but a member is
+  broken only if it fails in three rounds, because single requests hang without any change.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash for a figure: not measured.
@@ -56,6 +57,7 @@ OPERATOR_KEY = "with an OPERATOR key"
 # Each of these conditions gets a row of its own. With any other, a run replaces the previous row.
 CHOICES = (WITH_TOPICS, "aether_slice_instances")
 SHARED = "In all rows: "  # the conditions that stand once, above their table
+OF_A_SLICE = re.compile(r"[\w.-]+:(?P<name>[\w.-]+):[\w.-]+ (?P<fault>.*)")
 
 
 class Question(NamedTuple):
@@ -93,7 +95,10 @@ QUESTIONS = (
         "whose `minAvailable` allows that, and no other. A removal that is killed has no limit\n"
         "for requests and messages. A removal also misses if a step has to lower a count again,\n"
         "even where an extra instance for a route has raised it. Most other misses follow\n"
-        "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.",
+        "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.\n"
+        "An upgrade after a `deploy` and a replacement may stop those members without a drain\n"
+        "that their plans name. A replacement may have 60 failed requests, but no overload after\n"
+        "its first restart.",
     ),
     Question(
         "Do other changes keep the capacity?",
@@ -285,15 +290,10 @@ def markdown_table(rows: Sequence[Sequence[str]]) -> str:
 
 def row(records: Sequence[Mapping[str, object]]) -> list[str]:
     """Sum up the runs of a series."""
-    ends = Counter(str(record["ended"]).replace("|", "/") for record in records)
-    ended = ["%d of %d" % (ends.pop("well", 0), len(records))]
-    ended += [f"in {count}: {reason}" for reason, count in ends.items()]
-    warned = sum(bool(record.get("warned")) for record in records)
-    ended += [f"in {warned}: a warning, as an instance stayed away"] if warned else []
     seconds = [record["seconds"] for record in records]
     return [
         *labels(records[-1]),
-        "; ".join(ended),
+        verdict(records),
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
         share(records, "failed_requests", "requests"),
         share(records, "lost_messages", "messages"),
@@ -301,6 +301,53 @@ def row(records: Sequence[Mapping[str, object]]) -> list[str]:
         medians(records, "starts", "unloads"),
         str(records[-1]["at"]).partition("T")[0],
     ]
+
+
+def verdict(records: Sequence[Mapping[str, object]]) -> str:
+    """Say how many runs have succeeded, and name each fault once, with the runs that had it."""
+    runs_by_fault: dict[str, list[int]] = {}
+    for number, record in enumerate(records):
+        for fault in faults_of(record):
+            runs_by_fault.setdefault(fault, []).append(number)
+    faults_by_runs: dict[tuple[int, ...], list[str]] = {}
+    for fault, runs in runs_by_fault.items():
+        faults_by_runs.setdefault(tuple(runs), []).append(fault)
+    succeeded = sum(record["ended"] == "well" for record in records)
+    sentences = [f"{succeeded} of {len(records)}"]
+    single_run = "one run" if len(records) > 1 else "that run"
+    for runs, faults in faults_by_runs.items():
+        if len(runs) == 1:
+            sentences.append(f"In {single_run}, {listed(clauses(faults))}")
+            single_run = "another run"
+        else:
+            sentences.append(f"In {len(runs)} runs, {listed(clauses(faults))}")
+    return ". ".join(sentences) + "." if faults_by_runs else sentences[0]
+
+
+def faults_of(record: Mapping[str, object]) -> list[str]:
+    ended = str(record["ended"]).replace("|", "/")
+    faults = [] if ended == "well" else [fault.rstrip(". ") for fault in ended.split("; ")]
+    if record.get("warned"):
+        faults.append("the playbook warned that an instance stayed away")
+    return list(dict.fromkeys(faults))
+
+
+def clauses(faults: Iterable[str]) -> list[str]:
+    """Join the faults that say the same of several slices, and shorten their coordinates."""
+    slices_by_fault: dict[str, list[str]] = {}
+    for fault in faults:
+        if about_slice := OF_A_SLICE.fullmatch(fault):
+            slices_by_fault.setdefault(about_slice["fault"], []).append(about_slice["name"])
+        else:
+            slices_by_fault[fault] = []
+    return [f"{listed(names)} {fault}".lstrip() for fault, names in slices_by_fault.items()]
+
+
+def listed(parts: Sequence[str]) -> str:
+    if len(parts) < 2:
+        return "".join(parts)
+    has_list = any(" " in part for part in parts)  # then a comma sets the last clause apart
+    return f"{', '.join(parts[:-1])}{',' if has_list else ''} and {parts[-1]}"
 
 
 def total(records: Sequence[Mapping[str, object]], name: str) -> str:

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Iterator, List
 
 ROOT = Path(__file__).resolve().parents[2]
-for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node", ".dev/collections"):
+for folder in ("tests", "tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node", ".dev/collections"):
     sys.path.insert(0, str(ROOT / folder))
 
 import large  # noqa: E402

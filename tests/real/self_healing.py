@@ -19,6 +19,7 @@ from threading import Event, Thread
 from client import THRESHOLD
 from cluster import Cluster, ScenarioFailed
 from graceful import why_not_ready
+from probes import Probes
 from serving import Run, attention, counts, measured, serving, silent_members, unanswered
 from topics import Period
 from unloading import BALANCER_RISES, MEMBERS
@@ -136,7 +137,8 @@ def all_serve(cluster: Cluster, slices: set[str]) -> bool:
         and slices <= set(counts(cluster))
         and not cluster.faults(cluster.members)
     )
-    return is_whole and not any(unanswered(cluster)) and not silent_members(cluster)
+    once = Probes(rounds=1)  # the caller asks again, and measures the time
+    return is_whole and not any(unanswered(cluster, once)) and not silent_members(cluster, once)
 
 
 @contextlib.contextmanager

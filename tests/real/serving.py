@@ -13,6 +13,7 @@ import math
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
 import judge
@@ -21,9 +22,11 @@ from autoscaler import Autoscaler
 from balancer import has_keeper
 from built import Application
 from bursts import Event, describe_bursts, steps_in
-from client import REQUESTS_PER_SECOND, Requests
+from client import REQUESTS_PER_SECOND, Ask, Requests
 from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, TargetMissed, ids
 from instances import Instances
+from probes import Outcome, Probes
+from promises import fewest_serving, reported_undrained, wrong_drains, wrong_lowest_count
 from reachable import loaded_routes, lost_routes
 from several_slices import chosen
 from topics import Lost, Messages, Period, announces_loss, outside
@@ -213,32 +216,46 @@ def settled_losses(messages: Messages) -> list[Lost]:
     return messages.lost()
 
 
-def silent_members(cluster: Cluster) -> list[str]:
-    """Publish on every member, past the balancer, and return those where that does not work.
+def silent_members(cluster: Cluster, probes: Probes | None = None) -> list[str]:
+    """Publish on every member, past the balancer, and return those where that keeps failing."""
+    return sorted((probes or Probes()).failing(cluster.members, partial(_publish, cluster)))
 
-    Members forward to the instances in turn, so each gets a request for every instance.
-    """
+
+def _publish(cluster: Cluster, nodes: Sequence[str]) -> Iterator[Outcome]:
+    """Members forward to the instances in turn, so each gets a request for every instance."""
     messages = new_messages(cluster)
-    nodes = {cluster.lab.ips[host]: node for node, host in cluster.members.items()}
-    silent = set()
-    for address, node in nodes.items():
-        for publisher in messages.publishers * len(nodes):
-            if not publisher.send(f"{address}:{APPLICATION_PORT}").is_success:
-                silent.add(node)
+    by_address = {cluster.lab.ips[cluster.members[node]]: node for node in nodes}
+    for address, node in by_address.items():
+        for publisher in messages.publishers * len(cluster.members):
+            answer = publisher.send(f"{address}:{APPLICATION_PORT}")
+            if not answer.is_success:
+                yield node, f"{publisher.path} {answer}"
                 break
-    silent.update(nodes[message.server] for message in settled_losses(messages))
-    return sorted(silent)
+    lost = {message.number: message for message in settled_losses(messages)}
+    for publisher in messages.publishers:
+        for number, (_request, server) in publisher.acknowledged.items():
+            yield by_address[server], str(lost.get(number, ""))
 
 
-def unanswered(cluster: Cluster) -> Iterator[str]:
-    """Ask every route on every member, past the balancer, and yield what fails."""
+def unanswered(cluster: Cluster, probes: Probes | None = None) -> Iterator[str]:
+    """Ask every route on every member, past the balancer, and yield what keeps failing."""
+    probes = probes or Probes()
     addresses = {node: cluster.lab.ips[host] for node, host in cluster.members.items()}
+
+    def send(ask: Ask, nodes: Sequence[str]) -> Iterator[Outcome]:
+        for node in nodes:
+            answer = ask.send(f"{addresses[node]}:{APPLICATION_PORT}")
+            failure = f"{ask.path} on {node}: {answer.status or answer}"
+            yield node, "" if ask.accepts(answer) else failure
+
+    def reach(route: str, nodes: Sequence[str]) -> Iterator[Outcome]:
+        for node in nodes:
+            yield node, next(lost_routes({node: addresses[node]}, [route]), "")
+
     for ask in chosen(cluster).requests:
-        for node, address in addresses.items():
-            answer = ask.send(f"{address}:{APPLICATION_PORT}")
-            if not ask.accepts(answer):
-                yield f"{ask.path} on {node}: {answer.status or answer}"
-    yield from lost_routes(addresses, loaded_routes(addresses))
+        yield from probes.failing(addresses, partial(send, ask)).values()
+    for route in loaded_routes(addresses):
+        yield from probes.failing(addresses, partial(reach, route)).values()
 
 
 def attention(cluster: Cluster) -> str:
@@ -268,7 +285,9 @@ class Run:
     may_fail_afterwards: bool = False  # then those requests count toward most_failed only
     most_lost: float = 0  # as a share of all messages
     must_run: Mapping[str, int] = field(default_factory=dict)  # instances of each slice, at the end
+    fewest_instances: int = 2  # of each of these slices, at any moment
     faults: list[str] = field(default_factory=list)
+    probes: Probes = field(default_factory=Probes)  # their failures count as failed requests
     disturbances: list[tuple[float, float]] = field(default_factory=list)
     gaps: list[Period] = field(default_factory=list)
     gap_after_autoscaler: float = 0  # seconds from each of its unloads
@@ -305,11 +324,34 @@ class Run:
             raise ScenarioFailed(f"{Path(name).name} failed: {judge.reason(result.output)}")
         self.cluster.members = dict(after)
 
+    def change_as_planned(self, name: str, after: Mapping[str, str], *words: str) -> None:
+        """As ``change``, and note where the plan differs from what has happened.
+
+        The application must have the slice of under_load.py.
+        """
+        usual = max(counts(self.cluster).values())
+        nodes = {host: node for node, host in (*self.cluster.members.items(), *after.items())}
+        earlier = set(self.instances.undrained)
+        self.change(name, after, *words)
+        output = self.cluster.lab.results[-1].text
+        fewest = fewest_serving(list(self.requests.served), *self.disturbances[-1])
+        undrained = {nodes.get(host, host) for host in self.instances.undrained - earlier}
+        reported = ", ".join(sorted(reported_undrained(output))) or "none"
+        print(f"    fewest serving instances: {fewest}; not drained: {reported}", flush=True)
+        self.faults += [
+            *wrong_lowest_count(output, usual, fewest),
+            *wrong_drains(output, undrained),
+        ]
+
     def require_usual_counts(self) -> None:
         """Note a fault unless the cluster wants the inventory's counts for its present size."""
         wanted = counts(self.cluster)
         if wanted != usual_counts(self.cluster, len(self.cluster.members)):
             self.faults.append(f"the cluster wants {wanted}")
+
+    @property
+    def failed_requests(self) -> int:
+        return self.requests.failed + len(self.probes.failures)
 
     @property
     def seconds_with_failures(self) -> int:
@@ -325,10 +367,10 @@ class Run:
     def missed_targets(self, lost: Sequence[Lost]) -> Iterator[str]:
         forbidden = count_messages(outside([*self.gaps, *self._gaps_of_autoscaler()], lost))
         if forbidden > self.most_lost * self.messages.acknowledged:
-            yield "too many lost messages"
+            yield "too many messages were lost"
         yield from self._missing_instances()
-        if self.requests.failed > self.most_failed:
-            yield f"{self.requests.failed} failed requests, not {self.most_failed} at most"
+        if self.failed_requests > self.most_failed:
+            yield f"{self.failed_requests} requests failed where {self.most_failed} may"
         if self.seconds_with_failures > self.most_seconds:
             yield f"requests failed in {self.seconds_with_failures} seconds"
         at_rest = [sent for sent, _why in self.requests.failures if not self._is_disturbed(sent)]
@@ -339,9 +381,9 @@ class Run:
         running = [self.cluster.running(node, host) for node, host in self.cluster.members.items()]
         for artifact, wanted in self.must_run.items():
             if sum(artifact in slices for slices in running) < min(wanted, len(running)):
-                yield f"{artifact} lacks an instance"
-            if self.instances.fewest[artifact] < min(wanted, 2):
-                yield f"{artifact} went below two instances"
+                yield f"{artifact} lacked an instance"
+            if self.instances.fewest[artifact] < min(wanted, self.fewest_instances):
+                yield f"{artifact} went below {self.fewest_instances} instances"
 
     def _gaps_of_autoscaler(self) -> Iterator[Period]:
         for scaling in self.autoscaler.scalings:
@@ -386,10 +428,10 @@ def measured(
             yield run
             time.sleep(run.linger)
             run.faults += cluster.faults(cluster.members)
-            if lost := list(unanswered(cluster)):
-                run.faults.append(f"{len(lost)} routes do not answer, such as {lost[0]}")
-            if silent := silent_members(cluster):
-                run.faults.append(f"no messages flow through {', '.join(silent)}")
+            if lost := list(unanswered(cluster, run.probes)):
+                run.faults.append(f"{len(lost)} routes did not answer, such as {lost[0]}")
+            if silent := silent_members(cluster, run.probes):
+                run.faults.append(f"no messages flowed through {', '.join(silent)}")
         except (AssertionError, OSError) as failure:
             run.faults.append(str(failure).partition("\n")[0])  # it becomes a cell of the table
     log = Path(lab.more.pop("ANSIBLE_LOG_PATH"))
@@ -397,6 +439,7 @@ def measured(
     lost_messages = settled_losses(messages)
     record = _record(run, what, lost_messages)
     failures = _with_hosts(cluster, [why for _sent, why in sorted(requests.failures)])
+    failures += _with_hosts(cluster, run.probes.failures)
     losses = _with_hosts(cluster, map(str, lost_messages))
     events = [*map(str, steps), *map(str, autoscaler.scalings), *map(str, wanted.changes)]
     events += _with_hosts(cluster, map(str, _bursts(run, steps, lost_messages)))
@@ -421,8 +464,8 @@ def _record(run: Run, what: str, lost: Sequence[Lost]) -> dict:
         "application": chosen(run.cluster).name,
         "ended": "; ".join([*run.faults, *run.missed_targets(lost)]) or "well",
         "seconds": round(run.seconds(lost), 1),
-        "requests": run.requests.sent,
-        "failed_requests": run.requests.failed,
+        "requests": run.requests.sent + run.probes.sent,
+        "failed_requests": run.failed_requests,
         "seconds_with_failures": run.seconds_with_failures,
         **run.messages.figures(lost),
         **run.instances.figures(),

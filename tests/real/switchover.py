@@ -11,13 +11,15 @@ import os
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 import judge
 from blue_green import MANAGEMENT, BlueGreen, direction, printed_options
 from built import Application
-from client import REQUESTS_PER_SECOND, Requests, send
+from client import REQUESTS_PER_SECOND, Ask, Requests, send
 from cluster import MEASURED, SMALL, Cluster, ScenarioFailed, TargetMissed, ids
 from lab import Result
+from probes import Outcome, Probes
 from serving import VARIABLES, deploy_options, new_messages, settled_losses
 from several_slices import chosen
 
@@ -79,19 +81,22 @@ class Pair:
             faults.append(f"the play failed: {judge.reason(result.output)}")
         if result.seconds > within:
             faults.append(f"it took more than {within:.0f} s")
-        if requests.failed:
-            faults.append(f"{requests.failed} failed requests")
+        probes = Probes()
+        lasting = list(self.faults(runs, probes))[:1]
+        failed = requests.failed + len(probes.failures)
+        if failed:
+            faults.append(f"{failed} requests failed")
         if lost := settled_losses(messages):
             faults.append(f"{len(lost)} messages were lost")
-        faults += list(self.faults(runs))[:1]
+        faults += lasting
         record = {
             **dict.fromkeys(MEASURED),
             "what": f"`switchover`: {what}",
             "application": self.application.name,
             "ended": "; ".join(faults) or "well",
             "seconds": round(result.seconds, 1),
-            "requests": requests.sent,
-            "failed_requests": requests.failed,
+            "requests": requests.sent + probes.sent,
+            "failed_requests": failed,
             **messages.figures(lost),
         }
         name = time.strftime("%H%M%S switchover ") + what
@@ -101,19 +106,27 @@ class Pair:
             raise ScenarioFailed(record["ended"])
         return result
 
-    def faults(self, runs: Application | None = None) -> Iterator[str]:
+    def faults(
+        self, runs: Application | None = None, probes: Probes | None = None
+    ) -> Iterator[str]:
         """Ask every keeper, and every route on each member of the active side."""
         ready = self.sides.ready()
         if ready != self.sides.only(self.active):
             yield f"ready members: {ready}"
-        for member in self.sides.addresses(self.active):
-            for ask in self.application.requests:
-                if not ask.accepts(ask.send(member)):
-                    yield f"{ask.path} does not answer on every member"
+        probes = probes or Probes()
+        for ask in self.application.requests:
+            if probes.failing(self.sides.addresses(self.active), partial(ask_each, ask)):
+                yield f"{ask.path} did not answer on every member"
         shown = send(self.sides.addresses(self.active, MANAGEMENT)[0], "GET", "/api/slices").text
         for artifact in runs.slices if runs else ():
             if artifact not in shown:
                 yield f"{artifact} does not run"
+
+
+def ask_each(ask: Ask, members: Sequence[str]) -> Iterator[Outcome]:
+    for member in members:
+        answer = ask.send(member)
+        yield member, "" if ask.accepts(answer) else f"{ask.path} {answer}"
 
 
 def new_pair(cluster: Cluster, application: Application, **of_blue: str) -> Pair:

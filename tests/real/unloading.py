@@ -18,6 +18,7 @@ from collections.abc import Iterator
 from autoscaler import scalings
 from built import Application
 from cluster import Cluster, ScenarioFailed
+from probes import Probes
 from serving import (
     MOST_FAILED,
     Run,
@@ -84,7 +85,7 @@ def routes_lost(cluster: Cluster) -> None:
         with run.disturbed():
             with keepers_waiting(cluster):
                 cluster.lab.request("DELETE", cluster.members["n1"], f"/api/blueprint/{SECOND}")
-                cluster.lab.wait(lambda: any(unanswered(cluster)), "a route to be lost", 20)
+                cluster.lab.wait(lambda: lacks_a_route(cluster), "a route to be lost", 20)
                 status = attention(cluster)
             seconds = seconds_until_repaired(cluster)
             time.sleep(BALANCER_RISES)
@@ -112,7 +113,7 @@ def seconds_until_repaired(cluster: Cluster) -> float:
     """Wait longer than it may take, so that the table tells by how much it was late."""
     began = time.monotonic()
     while (seconds := time.monotonic() - began) < 3 * REPAIRED_WITHIN:
-        if not any(unanswered(cluster)):
+        if not lacks_a_route(cluster):
             return seconds
         time.sleep(1)
     raise ScenarioFailed(f"not repaired within {seconds:.0f} s")
@@ -136,6 +137,11 @@ def scale(run: Run, artifact: str, instances: int) -> None:
             print(f"    by the autoscaler, {fault}", flush=True)
         else:
             run.faults.append(fault)
+
+
+def lacks_a_route(cluster: Cluster) -> bool:
+    """Ask only once, because the callers repeat it, and measure the time."""
+    return any(unanswered(cluster, Probes(rounds=1)))
 
 
 def starts(cluster: Cluster) -> int:

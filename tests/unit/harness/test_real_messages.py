@@ -28,6 +28,8 @@ def load(name):
 
 topics = load("topics")
 results = load("results")
+probes = load("probes")
+promises = load("promises")
 
 
 class Shop:
@@ -146,3 +148,76 @@ def test_a_burst_is_told_with_its_step_and_the_decisions_just_before_it():
         "10:00:10 lost: 4 in 3 s. Last event: step 2 of 5: restart n3. Autoscaler: mail down."
     )
     assert "no decision" in late.text
+
+
+def test_the_verdict_names_each_fault_once():
+    twice = [f"org.example:{name}:1.0.0 had to be lowered twice" for name in ("cart", "tax")]
+    ends = ["well", "; ".join([*twice, "12 requests failed"]), "; ".join(twice), "it hung."]
+    assert results.verdict([{"ended": ended} for ended in ends]) == (
+        "1 of 4. In 2 runs, cart and tax had to be lowered twice. In one run, 12 requests failed."
+        " In another run, it hung."
+    )
+    assert results.verdict([{"ended": "well"}]) == "1 of 1"
+
+
+@pytest.mark.parametrize(
+    ("answers", "failing", "failures"),
+    [
+        (["", "", ""], {}, 0),
+        (["", "timeout", "", "", "", ""], {}, 1),
+        (["", "timeout", "", "404", "", "", "", "", ""], {}, 2),
+        (["", "", "504"] * 3, {"n2": "504"}, 3),  # one bad instance of three
+    ],
+)
+def test_only_a_member_that_fails_in_every_round_is_broken(answers, failing, failures):
+    of_n2 = iter(answers)
+
+    def ask(members):
+        return [(m, next(of_n2) if m == "n2" else "") for m in members for _instance in range(3)]
+
+    counted = probes.Probes()
+    assert counted.failing(["n1", "n2"], ask) == failing
+    assert (counted.sent, len(counted.failures)) == (3 + len(answers), failures)
+
+
+@pytest.mark.parametrize(("silence", "fewest"), [(2, 2), (8, 1)])
+def test_an_instance_serves_unless_it_is_silent_for_a_whole_window(silence, fewest):
+    def answers(text, seconds):
+        return [client.Served(second, 0.1, client.Answer(200, text)) for second in seconds]
+
+    served = [*answers("instance a", range(60)), *answers("an order", range(60))]
+    served += answers("instance b", [*range(20), *range(20 + silence, 60)])
+    assert promises.fewest_serving(served, 1.5, 58.5) == fewest
+
+
+@pytest.mark.parametrize(
+    ("plan", "fewest", "is_wrong"),
+    [
+        ("only 2 of the 3 instances", 2, False),
+        ("only 2 of the 3 instances", 1, True),
+        ("only 1 of the 3 instances", 2, True),
+        ("Every slice keeps its number", 3, False),
+        ("Every slice keeps its number", 2, True),
+    ],
+)
+def test_the_client_must_see_the_lowest_count_of_the_plan(plan, fewest, is_wrong):
+    assert bool(list(promises.wrong_lowest_count(plan, 3, fewest))) is is_wrong
+
+
+@pytest.mark.parametrize(
+    ("reported", "seen", "faults"),
+    [
+        (["n2"], ["n2"], []),
+        (["n2", "n3"], [], []),
+        (["n2", "n1"], [], ["the plan wrongly promised to drain n1"]),
+        ([], [], ["the plan wrongly announced no drain of n2"]),
+        (["n2"], ["n3"], ["the last lines omitted the incomplete drain of n3"]),
+    ],
+)
+def test_the_last_lines_must_name_the_undrained_members_of_the_plan(reported, seen, faults):
+    output = (
+        '"Each member is drained before it stops, with these exceptions:",'
+        ' "n2 will stop without a drain.", "n3 may stop without a drain.",'
+    )
+    output += "".join(f' "Warning: {n} stopped without a complete drain at 9",' for n in reported)
+    assert list(promises.wrong_drains(output, seen)) == faults
