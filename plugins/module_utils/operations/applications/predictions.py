@@ -9,7 +9,7 @@ Rollbacks, repairs and restores bring back what has run, and are not checked.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
@@ -34,12 +34,13 @@ ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": list(
 
 
 def refusals_and_warnings(
-    findings: Sequence[Finding], allowed: Collection[str]
+    findings: Iterable[Finding], allowed: Collection[str]
 ) -> tuple[list[Finding], list[str]]:
     """Split the findings. The refusal of a prediction names its override.
 
     That has the codes of all predictions, because a variable has only one value in a command.
     """
+    findings = list(findings)
     predicted = [f for f in findings if f.code in PREDICTIONS and f.level != WARNING]
     codes = sorted({f.code for f in predicted if not f.option})
     override = f"aether_deploy_allow={','.join(codes)}"
