@@ -24,10 +24,6 @@ options:
       leaving: {description: Members that the run stops., type: list, elements: str, default: []}
       run: {description: Set by the action plugin., type: str, default: ""}
       owner: {description: Set by the action plugin., type: str, default: ""}
-  keeper:
-    description: The service of a keeper, for RV(running_keeper).
-    type: str
-    default: ""
 attributes:
   check_mode:
     support: full
@@ -54,7 +50,7 @@ lock:
   returned: success
   type: dict
 running_keeper:
-  description: As C(paths) for the files of O(keeper). Empty unless it is enabled and runs.
+  description: As C(paths) for the files of the keeper. Empty unless it is enabled and runs.
   returned: success
   type: dict
 """
@@ -69,7 +65,7 @@ LOCK = {
     **required(doing="str", seconds="float", path="path"),
     **options(instead_of=[], leaving=[], run="", owner=""),
 }
-ARGUMENT_SPEC = {**OPTIONS, **options(keeper=""), "lock": {"type": "dict", "options": LOCK}}
+ARGUMENT_SPEC = {**OPTIONS, "lock": {"type": "dict", "options": LOCK}}
 
 
 def main() -> None:
@@ -77,7 +73,7 @@ def main() -> None:
     request = module.params["lock"]
     # First, so that no other run changes what is found.
     lock = change_lock(module, "taken", **request) if request else {}
-    keeper = running_keeper(module, module.params["keeper"]) if module.params["keeper"] else {}
+    keeper = running_keeper(module, module.params["keeper_service_name"])
     module.exit_json(changed=False, lock=lock, running_keeper=keeper, **vars(inspect_host(module)))
 
 

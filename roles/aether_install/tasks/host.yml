@@ -9,7 +9,6 @@
     cpu_seconds: "{{ aether__cpu_seconds | default(omit) }}"
     wanted_release: "{{ aether__wanted_release | default(omit) }}"
     paths: "{{ aether__own_files + (aether__release_paths if aether__wanted_release is defined else []) }}"
-    keeper: "{{ aether__keeper }}"
   vars:
     aether__keeper: "{{ aether_keeper_service_name | default('aether-keeper') }}"
     aether__keeper_unit: /etc/systemd/system/{{ aether__keeper }}.service

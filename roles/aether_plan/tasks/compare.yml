@@ -8,7 +8,6 @@
     - name: Look at the other hosts
       pragmatica.aether._aether_inspect:
         cpu_seconds: "{{ aether__seconds_of_load }}"
-        keeper: "{{ aether__keeper }}"
         paths: ["/etc/systemd/system/{{ aether__keeper }}.service"]
       delegate_to: "{{ aether__item }}"
       delegate_facts: true
