@@ -21,6 +21,8 @@ description:
     and the command line that are returned.
   - If everybody may read a file in O(files), everybody may enter its folder afterwards, whatever
     umask the host has.
+  - If the service is masked, the module refuses to write its unit, and to start or enable it. It
+    still writes other files, and stops the service.
   - Run it as root. Other users do not see which process uses a port, and may not read the journal.
 options:
   service:
@@ -77,6 +79,8 @@ options:
         description:
           - Whether to remove the Python files that O(files[].archive) lacks from the subfolders
             that it has. A file of an earlier release could otherwise hide a new folder of its name.
+          - For the collection's exporter, the module fails instead if that would remove or
+            replace a Python file of others.
         type: bool
         default: false
         version_added: 0.13.0
@@ -406,6 +410,18 @@ def check_node(module: Any, service: str, wanted: str) -> None:
         module.fail_json(msg=with_code(text, "other_node"))
 
 
+def overrides_mask(module: Any) -> bool:
+    """Tell whether the task would write the unit, or start or enable the service."""
+    given = module.params
+    paths = [os.path.normpath(file["path"]) for file in given["files"]]
+    if UNIT % given["service"] in paths or given["identity"] or given["enabled"]:
+        return True
+    if given["state"] != "started":
+        return bool(given["state"] == "restarted")
+    may_restart = given["restart_on_change"] and given["files"]
+    return bool(may_restart) or properties(module)["ActiveState"] != "active"
+
+
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given, is_real = module.params, not module.check_mode
@@ -415,7 +431,7 @@ def main() -> None:
         check_node(module, service, given["node_id"])
     if not (given["replace_foreign"] or given["former"]):
         refuse_foreign(module, overwritten(given["files"]))
-    if state != "stopped" and given["files"] and is_masked(service):
+    if is_masked(service) and overrides_mask(module):
         text = f"No changes were made on this host: {service} is masked. {UNMASK % service}"
         module.fail_json(msg=with_code(text, "masked"))
     if given["lock"]:

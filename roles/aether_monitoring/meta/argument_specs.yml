@@ -89,7 +89,9 @@ argument_specs:
       aether_monitoring_dir:
         type: path
         default: /opt/aether-monitoring
-        description: Where the exporter is.
+        description: >-
+          Where the exporter is. Give it a folder of its own, because an update removes the Python
+          files that it does not need from the subfolders C(aether) and C(exporter).
       aether_monitoring_config_dir:
         type: path
         default: /etc/aether-monitoring

@@ -72,15 +72,6 @@
         msg: "{{ aether__edited.notes }}"
       when: aether__edited.notes | length > 0
 
-    - name: Compare the files of the exporter
-      pragmatica.aether.aether_service:
-        service: "{{ aether_monitoring_service_name }}"
-        files: "{{ aether__exporter_files }}"
-        report: false
-      check_mode: true
-      register: aether__exporter_differs
-      changed_when: false
-
     # One task writes the files and restarts, so that no interruption leaves an exporter with old ones.
     - name: Start the exporter, or restart after changes
       pragmatica.aether.aether_service:

@@ -8,6 +8,19 @@
 - name: Validate the options and the host
   ansible.builtin.import_tasks: check.yml
 
+# This refuses a masked service and a folder of others, before anything is installed.
+- name: Compare the files of the exporter
+  pragmatica.aether.aether_service:
+    service: "{{ aether_monitoring_service_name }}"
+    files: "{{ aether__exporter_files }}"
+    report: false
+  check_mode: true
+  diff: false
+  vars:  # without pipelining, Ansible would write the secrets to a temporary file on the controller
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
+  register: aether__exporter_differs
+  changed_when: false
+
 # In check mode, the tasks below need packages and directories that a new host does not have.
 - name: Show what would be installed on a new host
   ansible.builtin.debug:

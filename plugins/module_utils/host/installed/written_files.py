@@ -34,6 +34,7 @@ from ..system.unit import UNIT
 from ..system.writable import why_no_file
 from .obstacles import is_seen
 from .ownership import change_owner, files_of_node, owner_of
+from .program_folder import shared_program_folder, subfolders
 from .running import text_of
 
 SNAPSHOT_FORMAT = 1
@@ -73,10 +74,8 @@ def unpacked(files: Iterable[File]) -> Iterator[File]:
 def outdated_programs(files: Iterable[File]) -> Iterator[str]:
     """Python files that an exclusive archive lacks in its subfolders, compiled ones too."""
     for archive in (file for file in files if file.get("exclusive")):
-        top = Path(archive["path"])
         packed = {Path(file["path"]) for file in unpacked([archive])}
-        subfolders = {top / path.relative_to(top).parts[0] for path in packed if path.parent != top}
-        for folder in sorted(subfolders):
+        for folder in subfolders(Path(archive["path"]), packed):
             for source in sorted(set(folder.rglob("*.py")) - packed):
                 yield from map(str, source.parent.glob(f"__pycache__/{source.stem}.*.pyc"))
                 yield str(source)
@@ -153,6 +152,8 @@ class WrittenFiles:
         files = list(unpacked(self.given["files"]))
         for file in files:
             self.refuse_obstacle(file)
+        for archive in (file for file in self.given["files"] if file.get("exclusive")):
+            self.refuse_shared_folder(archive)
         for file in filter(_is_repository, files):
             self.separate_jars(file["path"])  # while the unit names the user who can read them
         for path in outdated_programs(self.given["files"]):
@@ -195,6 +196,12 @@ class WrittenFiles:
         why = why_no_file(file["path"])
         if why:
             self.module.fail_json(msg=with_code(why + " No file was written.", "path"))
+
+    def refuse_shared_folder(self, archive: File) -> None:
+        paths = {Path(file["path"]) for file in unpacked([archive])}
+        why = shared_program_folder(Path(archive["path"]), paths, self.given["service"])
+        if why:
+            self.module.fail_json(msg=with_code(why + " No file was written.", "shared_folder"))
 
     def keep(self, replaced: dict[str, File | None]) -> None:
         if self.is_real:

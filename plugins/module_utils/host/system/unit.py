@@ -152,7 +152,9 @@ def named_in(unit: str) -> dict[str, str]:
 
 
 def is_masked(service: str) -> bool:
-    return os.path.realpath(UNIT % service) == os.devnull
+    """Tell whether the unit is a link to /dev/null or an empty file, as systemd does."""
+    unit = os.path.realpath(UNIT % service)
+    return unit == os.devnull or (os.path.isfile(unit) and os.path.getsize(unit) == 0)
 
 
 def starts_at_boot(service: str) -> bool:
