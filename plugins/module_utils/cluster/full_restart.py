@@ -14,7 +14,7 @@ from dataclasses import replace
 
 from .model import LOCKED
 from .plan import Plan, start_in_turn
-from .refusals import FOREIGN, refuse, wrong_names, wrong_nodes, wrong_size
+from .refusals import FOREIGN, refuse, wrong_hosts, wrong_names, wrong_nodes, wrong_size
 from .situation import Situation
 
 # Phases of an interrupted full restart in which the saved state may be the only one.
@@ -54,6 +54,8 @@ def plan_full_restart(cluster: Situation) -> Plan:
     # An interrupted run may have changed keys or TLS on some nodes only.
     codes = FOREIGN if unfinished else FOREIGN + LOCKED
     wrong = wrong_names(cluster) + wrong_size(cluster)
+    if save:  # a host that --limit leaves out is not visited
+        wrong += [found for found in wrong_hosts(cluster, steps) if found.code == "unreachable"]
     refuse(
         wrong + wrong_nodes(cluster, want.gone, alive, codes),
         no_cluster=save and not cluster.lists,

@@ -40,6 +40,14 @@ def test_a_cluster_with_its_majority_needs_no_recovery():
     assert not plan.notes  # they are repeated after the recovery, when that advice comes too late
 
 
+def test_the_host_of_each_member_that_starts_must_be_reachable():
+    left = cluster(*[member(i, FIVE) for i in THREE], gone("n4"), gone("n5"))
+    lost = ["n4", "n5"]
+    assert codes(plan_restart(left, unreachable=lost)) == ["unreachable"]
+    assert codes(plan_restart(left, unreachable=lost, limited=lost)) == []
+    assert codes(plan_restart(left, unreachable=lost, phase="stopping")) == []
+
+
 def test_no_node_runs_on_beside_the_new_cluster():
     assert codes(plan_restart(healthy(FIVE, THREE))) == ["not_in_inventory"]
     alone = healthy(FIVE, THREE, peers=frozenset(THREE))
