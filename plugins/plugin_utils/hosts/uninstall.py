@@ -66,6 +66,11 @@ class Cluster:
 
     def refusals(self, play_hosts: Sequence[str]) -> Iterator[str]:
         """A member that is left over would run on, or bring the cluster back."""
+        missing = self._missing()
+        silent = [m["id"] for m in self.members if m["host"] in set(play_hosts) - set(self.looks)]
+        # Ansible keeps only the last value of a variable, so each advice names them all.
+        gone = ",".join(dict.fromkeys([*self.dead, *silent, *missing]))
+        option = f"-e aether_confirm_dead={gone}"
         for member in self.members:
             host = member["host"]
             if host in self.looks:
@@ -73,24 +78,20 @@ class Cluster:
             elif member["id"] in self.dead:
                 continue
             elif host in play_hosts:
-                text = (
-                    "%(host)s is unreachable. Fix it. If it is gone for good, add"
-                    " -e aether_confirm_dead=%(id)s."
-                )
-                yield with_code(text % member, "unreachable")
+                text = f"{host} is unreachable. Fix it. If it is gone for good, add {option}."
+                yield with_code(text, "unreachable")
             else:
                 text = (
                     "--limit leaves %(host)s out, and uninstall removes the whole cluster. Run it"
                     " without --limit. The playbook remove_node removes single members."
                 )
                 yield with_code(text % member, "left_out")
-        missing = ",".join(self._missing())
         if missing:
             text = (
-                "The peer lists name %s, and the inventory does not. Put all members into it. If"
-                " they are gone for good, add -e aether_confirm_dead=%s."
+                f"The peer lists name {','.join(missing)}, and the inventory does not. Put all"
+                f" members into it. If they are gone for good, add {option}."
             )
-            yield with_code(text % (missing, missing), "lists")
+            yield with_code(text, "lists")
 
     def parts_on(self, host: str) -> list[str]:
         """Those that belong to this cluster."""

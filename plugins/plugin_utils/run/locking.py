@@ -112,7 +112,11 @@ def lock_verdict(
     if len(answers) < majority(len(living)):
         text = (
             "Only %d of the %d hosts of aether_nodes could be asked for the lock, no majority."
-            " Nothing was touched. Bring the others back."
+            " Nothing was touched. Bring the others back. If they are gone for good, %s."
         )
-        return {**found, "msg": with_code(text % counts, "lock_majority")}
+        advice = "run status, which prints the command that recovers the cluster"
+        if any("uninstall" in answer["holder"].get("doing", "") for answer in answers.values()):
+            silent = [_node_id(hostvars, host) for host in hosts if host not in answers]
+            advice = f"add -e aether_confirm_dead={','.join(silent)}"
+        return {**found, "msg": with_code(text % (*counts, advice), "lock_majority")}
     return {**found, "inside": True, "msg": "The lock is held on %d of %d hosts." % counts}

@@ -175,6 +175,6 @@ def _shared(given: Mapping[str, Any]) -> Iterator[Obstacle]:
                     "shared_folder",
                     "The service %s uses %s, too. If that is another node, set aether_config_dir"
                     " and aether_data_dir to folders of its own for this one. If"
-                    " aether_service_name has changed, run 'systemctl disable --now %s' there"
-                    " first." % (unit.stem, folder, unit.stem),
+                    " aether_service_name has changed, set it to %s again: no playbook renames the"
+                    " service of a member." % (unit.stem, folder, unit.stem),
                 )

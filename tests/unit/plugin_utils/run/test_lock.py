@@ -54,7 +54,9 @@ def test_an_inspection_counts_instead_of_the_answers_of_an_earlier_play():
 
     assert after({"lock": held}, {"lock": held})["inside"]
     assert after({"lock": held}, {"unreachable": True}, outside=held)["inside"]
-    assert "[lock_majority]" in after({"lock": held}, {"unreachable": True})["msg"]
+    refusal = after({"lock": held}, {"unreachable": True})["msg"]
+    assert "[lock_majority]" in refusal
+    assert "If they are gone for good, run status" in refusal
     assert "[locked]" in after({"lock": held}, {"lock": refused}, outside=held)["msg"]
     assert "[locked]" in after({"lock": held}, {"lock": held}, outside=refused)["msg"]
 

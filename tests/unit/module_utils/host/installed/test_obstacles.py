@@ -115,6 +115,8 @@ def test_folder_of_another_node(place, enabled, folders):
         (units / "multi-user.target.wants" / "blue.service").symlink_to(units / "blue.service")
     told = [o["message"] for o in module.obstacles_of(OPTIONS) if o["code"] == "shared_folder"]
     assert [message.split()[4].rstrip(",") for message in told] == folders
+    # To stop that service on each host that the plan names would stop the cluster.
+    assert all("set it to blue again" in text and "systemctl" not in text for text in told)
 
 
 @pytest.mark.parametrize(

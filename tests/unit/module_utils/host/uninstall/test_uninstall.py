@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import os
 import pwd
+import re
 import shutil
 from types import SimpleNamespace
 
@@ -261,6 +262,14 @@ def test_members_that_are_gone_for_good_are_left_alone():
     plan = planned("n3,n4", n1=first, n3={"unreachable": True})
     assert (plan["msg"], list(plan["parts"])) == ("", ["n1", "n2"])
     assert "This stays on n3:" in plan["summary"]
+
+
+@pytest.mark.parametrize("given", ["", "n3", "n4"])
+def test_one_option_names_all_members_that_are_gone(given):
+    first = seen("n1", [*PEERS, "n4:10.0.0.4:8090"])
+    hosts = {"n1": first, "n2": {"unreachable": True}, "n3": {"unreachable": True}}
+    (advised,) = set(re.findall(r"aether_confirm_dead=([\w,]+)", planned(given, **hosts)["msg"]))
+    assert planned(advised, **hosts)["msg"] == ""
 
 
 def test_a_monitoring_host_loses_only_an_exporter_of_this_cluster():
