@@ -375,6 +375,17 @@ paths:
   returned: always
   type: dict
 
+ports_of_others:
+  description: The ports on which other processes than the node listen, for C(tcp) and C(udp).
+  returned: always
+  type: dict
+  sample: {tcp: [22, 9186], udp: []}
+  version_added: 0.14.0
+unprivileged_port_start:
+  description: The lowest port that the node's user may open.
+  returned: always
+  type: int
+  version_added: 0.14.0
 machine:
   description: C(cores); C(memory_mb) and C(available_mb); C(load), the load average of the last
     minute; C(disk_mb), the free space at O(data_dir);

@@ -215,6 +215,7 @@ from ..module_utils.host.jars.node_jar import installed
 from ..module_utils.host.preflight import listening
 from ..module_utils.host.system import machine, runtimes
 from ..module_utils.host.system.ports import KEEPER, Port, named_ports
+from ..module_utils.host.system.sockets import lowest_unprivileged_port
 from ..module_utils.host.system.unit import properties
 
 PACKAGE_MANAGERS = ("apt-get", "dnf", "yum", "zypper")
@@ -307,9 +308,7 @@ def main() -> None:
         spare_port=0,
         nonce="",
         listen_errors=errors,
-        unprivileged_port_start=int(
-            machine.read_text("/proc/sys/net/ipv4/ip_unprivileged_port_start") or 1024
-        ),
+        unprivileged_port_start=lowest_unprivileged_port(),
         clock={"began": began, "ended": time.time()},
     )
 

@@ -10,7 +10,6 @@ import os
 
 import pytest
 from host_services import UNIT
-from local_hosts import PORT_SPAN
 from simnode.testing import free_ports
 
 
@@ -19,7 +18,7 @@ def management_ports(hosts):
 
 
 def choose_other_ports(hosts):
-    ports = {name: free_ports(PORT_SPAN)[1] for name in hosts.cluster.ids}
+    ports = {name: free_ports()[1] for name in hosts.cluster.ids}
     for name, port in ports.items():
         hosts.host_variables[name]["aether_management_port"] = port
     return ports

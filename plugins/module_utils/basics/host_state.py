@@ -32,6 +32,8 @@ class HostState:
     shared_folders: Sequence[str] = ()
     left_behind: Sequence[str] = ()
     other_nodes: Sequence[str] = ()
+    ports_of_others: Mapping[str, Sequence[int]] = field(default_factory=dict)
+    unprivileged_port_start: int = 0
     # The installed JARs
     release: str = ""
     releases: Sequence[str] = ()

@@ -22,7 +22,14 @@ from ..basics.findings import WARNING, Finding
 from .heap import HeapEstimate
 from .load import BUSY, IDLE, THRESHOLDS, Load, is_overloaded, overload
 from .refusals import MOST, SMALLEST
-from .sizing import DEVELOPMENT, HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
+from .sizing import (
+    DEVELOPMENT,
+    HEAP_WARNING_SHARE,
+    MEMORY_SHARE,
+    PROFILES,
+    profile_in_words,
+    usual_profile,
+)
 from .slice_load import SliceLoad, busy_slices
 
 OK, CRITICAL = "ok", "critical"
@@ -216,10 +223,11 @@ def _of_member(load: Load, profile: str, count: int) -> Iterator[Finding]:
     row, heap = profile or usual_profile(count), (load.heap_max or 0) / 2**20
     cores, memory, _most = PROFILES[row]
     if machine.cores < cores or machine.memory_mb < memory * 1024 * MEMORY_SHARE:
-        text = "The host of %s has less than the profile %s needs: %d cores and %d GB of memory."
+        text = "The host of %s has less than %s needs: %d cores and %d GB of memory."
+        text %= (node, profile_in_words(profile, count), cores, memory)
         # Without aether_profile, it is only a remark.
         level = WARNING if profile else OK
-        yield Finding("small_host", text % (node, row, cores, memory), node=node, level=level)
+        yield Finding("small_host", text, node=node, level=level)
     if heap > machine.memory_mb * HEAP_WARNING_SHARE:
         text = (
             "The heap of %s may use %d of the %d MB of its host, and the JVM needs more than its"

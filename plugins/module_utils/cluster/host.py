@@ -69,6 +69,8 @@ class Host:
     keeper_answers_locally: bool = False
     keeper_port: int = 0
     has_hooks: bool = False
+    runs_tasks_first: bool = False  # the user's tasks may change the host before its node starts
+    accepted: Sequence[str] = ()  # aether_preflight_accept
     maintenance: str | None = None  # what rolling_reboot does here
     errors: Sequence[str] = ()  # about wrong variables
     lockout: str = ""  # why the new API keys would lock somebody out

@@ -44,6 +44,7 @@ from .system.liveness import hangs, keeper_hangs
 from .system.machine import read_text
 from .system.process import management_port_in
 from .system.runtimes import find_java, find_python
+from .system.sockets import lowest_unprivileged_port, ports_of_others
 from .system.unit import (
     FENCE,
     UNIT,
@@ -191,6 +192,8 @@ def inspect_host(module: Any) -> HostState:
         keeper_collection=str(keeper.get("collection", "")),
         standby=vars(read_note(given["install_dir"])),
         other_nodes=other_nodes(service),
+        ports_of_others=ports_of_others(unit),
+        unprivileged_port_start=lowest_unprivileged_port(),
         full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
         interrupted_run=read_json(f"{given['state_dir']}/{notes.INTERRUPTED_RUN}"),
         paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},

@@ -112,7 +112,10 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
 
 
 def _for_later_steps(variables: HostVariables) -> Data:
-    """What operations/members/later_refusals.py needs to know of the host."""
+    """What later_refusals.py and changed_settings.py of operations/members need of the host."""
+    own_tasks = ["aether_before_member"]
+    if HostResults(variables).maintenance:
+        own_tasks.append("aether_maintenance_tasks")
     is_watched = all(
         value_of(name, variables)
         for name in ("aether_graceful", "aether_keeper", "aether_balancer_checks")
@@ -123,7 +126,16 @@ def _for_later_steps(variables: HostVariables) -> Data:
         "watches_balancer": is_watched,
         "keeper_answers_locally": bool(HostResults(variables).running_keeper),
         "check_problem": check_problem(variables),
+        "keeps_states": value_of("aether_keeper", variables),
+        "accepted": _accepted(variables),
+        "runs_tasks_first": any(map(variables.get, own_tasks)),
     }
+
+
+def _accepted(variables: HostVariables) -> list[str]:
+    """Return the codes of aether_preflight_accept. Only the preflight refuses a wrong value."""
+    name = "aether_preflight_accept"
+    return list(value_of(name, {} if variables.wrong(name) else variables))
 
 
 def check_problem(variables: HostVariables) -> str:
@@ -177,6 +189,7 @@ def for_status(inventory: Inventory) -> list[Data]:
             member.update(seen=seen, wanted=node, wanted_release=release)
             member["cluster"] = cluster_name(variables)
             member["keeps_states"] = value_of("aether_keeper", variables)
+            member["accepted"] = _accepted(variables)
         except (AnsibleError, ValueError):
             member["not_seen"] = "a variable of the node cannot be used; preflight names it"
     return found + [{**member, "retired": True} for member in inventory.retired_members()]
@@ -221,7 +234,8 @@ def preflight_entry(
     if plan and plan.change not in UPGRADES:
         starts = generations.of_hosts(looks) or named
     change = variables.get("aether_change") if plan else "add"
-    if jar["problem"] and not is_needed(change or "", looks):
+    is_other_jar = jar["has_wrong_checksum"] and not plan  # pipelines rely on this check
+    if jar["problem"] and not (is_other_jar or is_needed(change or "", looks)):
         # A plan has warned already.
         jar = {**jar, "problem": "", "remark": "" if plan else jar["problem"]}
     return {

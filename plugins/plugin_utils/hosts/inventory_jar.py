@@ -29,6 +29,7 @@ from ..run_state import HostResults
 VARIABLES = ("aether_jar", "aether_jar_url", "aether_jar_sha256")
 # Values of aether_change that keep the build of the members, if there are any.
 KEEPING_BUILD = ("add", "adopt", "remove", "replace", "restart", "start")
+MISMATCH = "did not match"  # what get_url says of a file with another checksum
 NO_MAIN_CLASS = (
     "The JAR '{}' has no Main-Class, so it cannot start a node. It is the library that Aether's"
     " makers publish for Maven. Use aether-node.jar, which also has the node's dependencies."
@@ -116,11 +117,21 @@ def jar_refusal(jar: str) -> str:
 def jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
     """The JAR with its ``release``. ``download``: as role aether_install has noted it."""
     jar = read_jar(wants["jar"], wants["jar_url"], wants["jar_sha256"])
+    jar = {**jar, "has_wrong_checksum": _has_wrong_checksum(wants, jar["sha256"], download)}
     if wants["jar_url"] and (problem := _download_problem(download)):
         return {**jar, "problem": jar["problem"] or problem}
     path = download.get("dest", "") if wants["jar_url"] else wants["jar"]
     release = of_jar(os.path.expanduser(path))
     return {**jar, "release": release._asdict()} if release else jar
+
+
+def _has_wrong_checksum(wants: Data, of_file: str, download: Mapping[str, Any]) -> bool:
+    """Tell whether aether_jar_sha256 is known to be wrong. A missing JAR does not show that."""
+    wanted = str(wants["jar_sha256"]).lower()
+    if not wanted:
+        return False
+    is_other_download = bool(wants["jar_url"]) and MISMATCH in download.get("problem", "")
+    return wanted != of_file or is_other_download
 
 
 def _download_problem(download: Mapping[str, Any]) -> str:

@@ -32,7 +32,9 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Codes of preflight errors that you want treated as warnings.
+        description: >-
+          Codes of preflight errors that you want treated as warnings. That includes the checks of a
+          new heap or port before a restart.
       aether_preflight_wait:
         type: float
         default: 3

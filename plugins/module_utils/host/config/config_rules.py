@@ -58,9 +58,9 @@ def list_findings(
         lost = ", ".join(sorted(set(ids).difference(known)))
         if lost:
             yield (
-                "peers: %s has %s in its peer list, but the inventory does not. Add the missing"
-                " host to the group aether_nodes, or remove the member with remove_node."
-                % (member, lost)
+                "peers: %s has %s in its peer list, but the inventory does not. Put its host back"
+                " into the group aether_nodes, also if remove_node is to remove it. If the host is"
+                " gone for good, run status, which prints the command that fits." % (member, lost)
             )
 
 

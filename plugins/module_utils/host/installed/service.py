@@ -29,13 +29,13 @@ from ..system.liveness import reacts
 from ..system.machine import read_text
 from ..system.ports import GOSSIP_OFFSET
 from ..system.process import Process, config_in, jar_in, management_port_in, processes
+from ..system.sockets import listening
 from ..system.systemd import read_environment, read_options
 from ..system.unit import Unit, UnitFiles, main_process, properties
 from .running import SECRET_OPTIONS, without_secrets
 
 HEAD = 128 * 1024  # bytes
 TAIL = 200  # lines
-IN_USE = {"tcp": "0A", "udp": "07"}  # states of sockets as /proc/net has them
 KILLED = ("2", "3")  # ExecMainCode of a process that a signal ended
 KEY_TABLE = re.compile(r"^\s*\[\s*app-http\.api-keys\.\s*[\"']?([^\"'\]\n]+)", re.M)
 SECRET_VALUE = re.compile(r"^\s*(?:cluster_secret|[\w.-]*password)\s*=\s*[\"']?([^\"'\n]+)", re.M)
@@ -60,10 +60,7 @@ def use_of(protocol: str, port: int, unit: Unit) -> Data:
 
     ``state``: free, service if it belongs to the service of the node, or other.
     """
-    # Its own address, the other one, the state, five other fields, the inode.
-    row = r": \w+:%04X \S+ %s(?: +\S+){5} +(\d+)" % (port, IN_USE[protocol])
-    table = read_text("/proc/net/" + protocol) + read_text("/proc/net/%s6" % protocol)
-    links = {"socket:[%s]" % inode for inode in re.findall(row, table)}
+    links = {link for link, number in listening(protocol) if number == port}
     main = main_process(unit)
     candidates = [main, *processes()] if links else []
     holder = next((p for p in candidates if links & {link for _at, link in p.opened()}), Process(0))

@@ -28,7 +28,14 @@ from ...basics.errors import with_code
 from ...basics.findings import ERROR, NOTE, WARNING, Finding
 from ...basics.release import Release, refusal
 from ...cluster.refusals import MOST, SMALLEST
-from ...cluster.sizing import HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
+from ...cluster.sizing import (
+    MEMORY_SHARE,
+    PROFILES,
+    heap_finding,
+    largest_profile,
+    profile_in_words,
+    usual_profile,
+)
 from ..config.config_rules import list_findings
 from ..installed.identity import Identity, explain
 from ..system.ports import KEEPER, named_ports
@@ -42,6 +49,17 @@ HOST_KEY = (
     "The controller does not know the ssh key of this host, or knows another one. Sign in once with"
     " ssh, and confirm the key."
 )
+ONE_NODE = (
+    "The cluster would have only one member, and a single Aether node never becomes active. No"
+    " option changes that. Put three hosts into aether_nodes. For a trial they can be one machine:"
+    ' see "Three nodes on one machine" in docs/site/first-cluster.md.'
+)
+OF_MEMBER = (
+    "It has a member, so keep it in aether_nodes, and fix it. If it is gone for good, give it the"
+    " address of a new machine, and run replace_node -e aether_replace={id}"
+    " -e aether_confirm_dead={id}."
+)
+OF_NEW_HOST = "Fix it, or put another host in its place in aether_nodes."
 
 
 def check_hosts(
@@ -70,8 +88,9 @@ def check_hosts(
         *reach_findings(reached),
         *clock_findings({entry["host"]: entry["facts"]["clock"] for entry in reached}),
     ]
+    listed = {peer.partition(":")[0] for entry in reached for peer in entry["facts"]["peers"]}
     for entry in entries:
-        of_host = _of_host(entry, len(entries))
+        of_host = _of_host(entry, len(entries), is_member=entry["wants"]["id"] in listed)
         found += [replace(finding, node=entry["host"]) for finding in of_host]
     found = [_accepted(f) if f.level == ERROR and f.code in accept else f for f in found]
     return sorted(found, key=lambda finding: LEVELS.index(finding.level))
@@ -96,15 +115,20 @@ def lines(findings: Iterable[Finding]) -> Iterator[str]:
 
 
 def _size(count: int, allow_even: bool) -> Iterator[Finding]:
-    is_even = count > 0 and count % 2 == 0
-    if is_even or not SMALLEST <= count <= MOST:
-        level = WARNING if count > MOST else NOTE if is_even and allow_even else ERROR
+    fact = f"The cluster would have {count} members."
+    if count <= 1:
+        yield Finding("size", ONE_NODE)
+    elif count > MOST:
+        text = f"{fact} More than {MOST} were never tried: each write waits for most of them."
+        yield Finding("size", text, level=WARNING)
+    elif count % 2 == 0 and allow_even:
+        text = f"{fact} That survives no more failures than one member less."
+        yield Finding("size", text, level=NOTE)
+    elif count % 2 == 0:
         yield Finding(
             "size",
-            "The cluster would have %d members. Put an odd number of hosts into aether_nodes, from"
-            " %d to %d. To allow an even number for some time, set aether_allow_even=true."
-            % (count, SMALLEST, MOST),
-            level=level,
+            f"{fact} It needs an odd number from {SMALLEST} to {MOST}, so put one more host into"
+            " aether_nodes. To allow an even number for some time, set aether_allow_even=true.",
         )
 
 
@@ -168,8 +192,8 @@ def _used_twice(entries: Sequence[Entry]) -> Iterator[Finding]:
 # --- one host
 
 
-def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
-    """``members``: how many hosts the cluster has."""
+def _of_host(entry: Entry, members: int, is_member: bool) -> Iterator[Finding]:
+    """``members``: how many hosts the cluster has. ``is_member``: a peer list names this one."""
     facts, wants = entry["facts"], entry["wants"]
     for sentence in entry["errors"]:
         yield Finding("configuration", sentence)
@@ -185,7 +209,9 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
     elif not facts:
         # The message of ssh comes last.
         why = (entry["unreachable"] or "no answer").strip().splitlines()[-1].rpartition("ssh: ")[2]
-        fix = HOST_KEY if NO_HOST_KEY in why else "Fix it, or take it out of aether_nodes."
+        fix = OF_MEMBER.format(id=wants["id"]) if is_member else OF_NEW_HOST
+        if NO_HOST_KEY in why:
+            fix = HOST_KEY
         text = "The host is unreachable (%s), so it was not checked. %s"
         yield Finding("unreachable", text % (why.strip(" ."), fix))
     if not facts:
@@ -291,22 +317,27 @@ def _machine(facts: Entry, wants: Entry, members: int) -> Iterator[Finding]:
         yield Finding("profile", text % (name, ", ".join(PROFILES)))
         return
     profile, memory = PROFILES[name], facts["memory_mb"]
-    text = "The host has %s. The profile %s needs %d. Use a larger host, or another aether_profile."
+    needs = f"and {profile_in_words(wants['profile'], members)} needs"
+    advice = _advice_on_profile(facts, wants["profile"])
     if facts["cores"] < profile.cores:
-        has = "%d cores" % facts["cores"]
-        yield Finding("cores", text % (has, name, profile.cores), level=level)
+        text = f"The host has {facts['cores']} cores, {needs} {profile.cores}. {advice}"
+        yield Finding("cores", text, level=level)
     if memory < profile.memory * 1024 * MEMORY_SHARE:
-        has = "%.1f GB of memory" % (memory / 1024)
-        yield Finding("memory", text % (has, name, profile.memory), level=level)
-    heap, most = wants["heap"], memory * HEAP_WARNING_SHARE
+        text = f"The host has {memory / 1024:.1f} GB of memory, {needs} {profile.memory}. {advice}"
+        yield Finding("memory", text, level=level)
+    heap = wants["heap"]
     size = int(heap[:-1]) * (1024 if heap.endswith("g") else 1)
-    if size > most:
-        yield Finding(
-            "heap",
-            "aether_heap %s is too much for the memory of %d MB. The JVM needs memory besides its"
-            " heap. Use at most %d MB." % (heap, memory, most),
-            level=WARNING if size < memory else ERROR,
-        )
+    if finding := heap_finding(f"aether_heap {heap}", size, memory):
+        yield finding
+
+
+def _advice_on_profile(facts: Entry, chosen: str) -> str:
+    """Offer only a profile that the host meets: any other one makes an error of a warning."""
+    if fitting := largest_profile(facts["cores"], facts["memory_mb"]):
+        return f"Use a larger host, or set aether_profile to {fitting}."
+    if chosen:
+        return "Use a larger host, or remove aether_profile, which makes this a warning."
+    return "A cluster with little load runs all the same."
 
 
 def _disks(entry: Entry) -> Iterator[Finding]:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ...basics.errors import with_code
-from ...basics.findings import Finding
+from ...basics.findings import ERROR, Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step, Want
@@ -75,6 +75,9 @@ def drift(
     notes = [_note(session, finding) for finding in merged(left)]
     untouched = [host for host in hosts if host.id not in {*starts, *leaving}]
     notes += [_note(session, finding) for finding in merged(_not_compared(untouched))]
+    unfit = merged(finding for finding in found.unfit if finding.node in starts)
+    refusals += [one for one in unfit if one.level == ERROR]
+    notes += [with_code(one.sentence, one.code) for one in unfit if one.level != ERROR]
     if at_stake:
         refusals += found.lost_jars
     else:

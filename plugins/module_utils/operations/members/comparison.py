@@ -19,10 +19,11 @@ from ...host.config.description import OF_PROCESS, option_name
 from ...host.config.node import EXIT_WHEN_OUT_OF_HEAP
 from ...host.installed.belonging import peers_of
 from ...host.installed.running import NOT_OURS
-from ...host.system.unit import UNMASK
+from ...host.system.unit import UNIT, UNMASK
 from ...saving.saved import newer_format
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
+from .changed_settings import unfit_settings
 from .identities import identity_of
 from .start import is_api_open
 
@@ -44,12 +45,13 @@ class Comparison:
     """``findings``: each about its ``node``, whose name the sentence lacks; see ``merged``.
 
     ``lost_jars``: why no member may restart. ``moved``: members that a peer list has at a former
-    address.
+    address. ``unfit``: what is wrong with the settings that a start of ``node`` would change.
     """
 
     findings: Sequence[Finding] = ()
     lost_jars: Sequence[Finding] = ()
     moved: Sequence[str] = ()
+    unfit: Sequence[Finding] = ()
 
 
 def compare(
@@ -72,7 +74,8 @@ def compare(
         places = ours[0].wanted.repositories
         stock = stock_of(session, look, [h for h in hosts if h.id in nodes], restarting, places)
     lost_jars = [_explained(refusal, found) for refusal in stock.refusals]
-    return Comparison([*strange, *of_jars(stock), *found], lost_jars, moved)
+    unfit = [finding for host in compared for finding in unfit_settings(host)]
+    return Comparison([*strange, *of_jars(stock), *found], lost_jars, moved, unfit)
 
 
 def _explained(refusal: Finding, findings: Sequence[Finding]) -> Finding:
@@ -145,7 +148,11 @@ def of_services(host: Host) -> Iterator[Finding]:
     if host.retired:
         return
     if state.masked:
-        text = f"a service is masked. {UNMASK % ' '.join(state.masked)}"
+        advice = UNMASK % " ".join(state.masked)
+        files_of_node = host.wanted.setting_digests
+        if any(UNIT % service not in files_of_node for service in state.masked):
+            advice = f"For a keeper that you do not want, set aether_keeper: false. {advice}"
+        text = f"a service is masked. {advice}"
         yield Finding("masked", text, node=host.id)
     if state.keeper_disabled and state.active and host.wanted.enabled:
         yield Finding("keeper_disabled", "the keeper does not start at boot.", node=host.id)

@@ -10,7 +10,7 @@ import math
 import shlex
 from collections.abc import Sequence
 
-from ...basics.findings import Finding
+from ...basics.findings import ERROR, Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ..members.comparison import Comparison, merged
@@ -22,8 +22,11 @@ CAUSES = ("not_ours", "missing_jar", "overridden", "masked", "newer_release")
 
 def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[ToFix]:
     """All that needs attention, in the order in which the plays help."""
-    told = [ToFix(finding.code, finding.sentence) for finding in merged(found.findings)]
-    first = [ToFix(finding.code, finding.sentence) for finding in found.lost_jars]
+    unfit = [finding for finding in found.unfit if finding.level == ERROR]
+    refused = {("not_applied", finding.node) for finding in unfit}  # so no restart is advised
+    findings = [one for one in found.findings if (one.code, one.node) not in refused]
+    told = [ToFix(finding.code, finding.sentence) for finding in merged(findings)]
+    first = [ToFix(one.code, one.sentence) for one in (*found.lost_jars, *merged(unfit))]
     first += [entry for entry in told if entry.code in CAUSES]
     last = [entry for entry in told if entry.code not in CAUSES and look.holds("majority")]
     return [*first, *others, *last]

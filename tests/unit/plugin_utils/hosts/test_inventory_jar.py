@@ -27,9 +27,12 @@ from support.plays.host_variables import inventory, task_vars
 
 RUNNING = {"active": True, "enabled": True, "release": "0123456789ab", "peers": []}
 URL = {"aether_jar_url": "https://example.org/aether-node.jar", "aether_jar_sha256": "a" * 64}
+UNREADABLE = ["missing", "missing with checksum", "library", "download", "downloaded library"]
+WRONG_CHECKSUMS = ["checksum", "checksum of download"]
+OF_GET_URL = f"The checksum for /tmp/a did not match {'a' * 64}; it was {'b' * 64}."
 
 
-@pytest.fixture(params=["missing", "checksum", "library", "download", "downloaded library"])
+@pytest.fixture(params=[*UNREADABLE, *WRONG_CHECKSUMS])
 def unusable(request, tmp_path):
     """Variables that name a JAR which cannot be used."""
     library = node_jar(tmp_path / "node-1.0.0-rc1.jar", pom="1.0.0-rc1", main="")
@@ -37,6 +40,8 @@ def unusable(request, tmp_path):
     return {
         "missing": {"aether_jar": str(tmp_path / "missing.jar")},
         "checksum": {"aether_jar": other, "aether_jar_sha256": "0" * 64},
+        "missing with checksum": {"aether_jar": "missing.jar", "aether_jar_sha256": "0" * 64},
+        "checksum of download": {**URL, "aether__download": {"dest": "", "problem": OF_GET_URL}},
         "library": {"aether_jar": library},
         "download": {**URL, "aether__download": {"dest": "", "problem": "Not found."}},
         "downloaded library": {**URL, "aether__download": {"dest": library, "problem": ""}},
@@ -58,10 +63,23 @@ def test_an_upgrade_needs_the_jar(unusable):
     assert len(planned(unusable, "upgrade")["errors"]) == 1
 
 
-@pytest.mark.parametrize(("seen", "level"), [(RUNNING, "warning"), ({}, "error")])
-def test_the_preflight_only_warns_where_members_run(unusable, seen, level):
-    entries = for_preflight(inventory({"n1": {**unusable, "aether__host": seen}}))
-    assert [finding.level for finding in check_hosts(entries) if finding.code == "jar"] == [level]
+def levels_in_preflight(variables, seen):
+    entries = for_preflight(inventory({"n1": {**variables, "aether__host": seen}}))
+    return [finding.level for finding in check_hosts(entries) if finding.code == "jar"]
+
+
+def test_without_members_the_preflight_needs_the_jar(unusable):
+    assert levels_in_preflight(unusable, {}) == ["error"]
+
+
+@pytest.mark.parametrize("unusable", UNREADABLE, indirect=True)
+def test_the_preflight_only_warns_where_members_run(unusable):
+    assert levels_in_preflight(unusable, RUNNING) == ["warning"]
+
+
+@pytest.mark.parametrize("unusable", WRONG_CHECKSUMS, indirect=True)
+def test_a_wrong_checksum_is_an_error_also_where_members_run(unusable):
+    assert levels_in_preflight(unusable, RUNNING) == ["error"]
 
 
 @pytest.mark.parametrize(

@@ -67,10 +67,10 @@ FOUND = [
     ("java", ERROR, dict(facts=dict(java_version=0), java_install=False), "'java' is Java (missing)"),
     ("java", ERROR, dict(facts=dict(java_version=17), java="/opt/j/java"), "Install it, or set aether_java to its path."),
     ("java", ERROR, dict(facts=dict(java_version=17, package_manager="")), "Install it, or set aether_java to its path."),
-    ("cores", WARNING, dict(facts=dict(cores=1)), "1 cores. The profile development needs 2."),
-    ("cores", ERROR, dict(facts=dict(cores=7), profile="medium"), "The profile medium needs 8"),
-    ("memory", WARNING, dict(facts=dict(memory_mb=3000)), "2.9 GB of memory. The profile development"),
-    ("memory", ERROR, dict(facts=dict(memory_mb=14000), profile="medium"), "The profile medium needs 16"),
+    ("cores", WARNING, dict(facts=dict(cores=1)), "1 cores, and the profile development (Aether's sizing table for 3 members) needs 2."),
+    ("cores", ERROR, dict(facts=dict(cores=7), profile="medium"), "the profile medium of aether_profile needs 8"),
+    ("memory", WARNING, dict(facts=dict(memory_mb=3000)), "2.9 GB of memory, and the profile development"),
+    ("memory", ERROR, dict(facts=dict(memory_mb=14000), profile="medium"), "the profile medium of aether_profile needs 16"),
     ("profile", ERROR, dict(profile="huge"), "must be one of development, small, medium, large"),
     ("heap", ERROR, dict(heap="64g"), "is too much for the memory of 65536 MB"),
     ("heap", WARNING, dict(heap="60g"), "Use at most 49152 MB"),
@@ -498,7 +498,8 @@ def test_what_a_host_offers(tmp_path):
         )
     by_name = {p["name"]: p for p in facts["ports"]}
     assert set(by_name) == {"cluster", "gossip", "management"}  # what is no port is left to the findings
-    assert by_name["cluster"]["state"] == by_name["management"]["state"] == "other" and "python" in by_name["management"]["process"]
+    assert by_name["cluster"]["state"] == by_name["management"]["state"] == "other" and by_name["management"]["pid"] == os.getpid()
+    assert by_name["management"]["process"] == machine.read_text("/proc/self/comm").strip()
     assert facts["java_version"] == 0 and facts["node_id"] == "" and not facts["active"]
     assert facts["cores"] >= 1 and facts["memory_mb"] > 100 and facts["clock"]["began"] <= facts["clock"]["ended"]
     assert [d["path"] for d in facts["disks"]] == [str(tmp_path), str(tmp_path)] and all(d["free_mb"] > 0 for d in facts["disks"])
