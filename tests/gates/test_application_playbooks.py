@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -44,3 +45,13 @@ def test_a_taken_route_is_a_warning(hosts):
     assert second.code == 0
     assert "cart of the running application org.example:shop share GET /cart/count" in words(second)
     assert "org.example:cart share GET /cart/count" in words(hosts.run("pragmatica.aether.status"))
+
+
+@pytest.mark.slow
+def test_the_offered_list_of_losses_is_accepted_on_the_command_line(hosts):
+    hosts.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=2))
+    hosts.cluster.post("n1", "/api/config", {"key": "my.password", "value": "word"})
+    hosts.cluster.wait_for_quiet()
+    refusal = hosts.run("pragmatica.aether.save_state")
+    (offered,) = set(re.findall(r"aether_state_allow=[\w,]+", refusal.output))
+    assert hosts.run("pragmatica.aether.save_state", "-e", offered).code == 0

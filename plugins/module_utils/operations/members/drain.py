@@ -30,7 +30,7 @@ def run(params: Options, session: Session) -> Data:
         refuse_empty_name(params["name"])
         refuse_strangers(session, params["name"])
     result = session.generation.members.drain(params, session)
-    if session.check_mode and session.dialect.CAN_ACTIVATE:
+    if session.check_mode and session.actions and params["state"] != "drained":
         _note_returns(session)
     return result
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
     blueprint,
@@ -18,6 +19,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact as artifact_module,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.predictions import (  # noqa: E501
+    refusals_and_warnings,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
@@ -286,3 +290,10 @@ def test_a_newer_version_is_overwritten_on_request(user):
     assert user.run(state, state="saved", path=f"{path}-2")["changed"]
     user.insist(state, path=path)
     assert user.wanted() == {CART: 2}
+
+
+def test_the_predictions_of_a_switchover_share_one_override():
+    """Its plan yields them one by one."""
+    findings = (Finding(code, "A sentence.") for code in ("no_routes", "scheduled_task"))
+    refusals, _warnings = refusals_and_warnings(findings, allowed=())
+    assert [r.option for r in refusals] == ["aether_deploy_allow=no_routes,scheduled_task"] * 2
