@@ -27,4 +27,6 @@ bugfixes:
     lock's majority says what to do if the hosts are gone for good."
   - "``full_restart`` refuses a member whose host is unreachable, instead of failing with an error about
     an undefined variable."
+  - The refusal of a host without a suitable Java names a wrong ``aether_java``, and offers a package only
+    where one would be installed and used.
   - The table of API roles says that ``aether_node`` needs only a VIEWER key.

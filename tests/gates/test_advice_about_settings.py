@@ -157,3 +157,13 @@ def test_uninstall_without_most_hosts_is_told_how_to_continue(hosts):
     option = re.search(r"add -e (\S+)\. \[lock_majority\]", refusal)[1]
     assert hosts.run("pragmatica.aether.uninstall", "-e", option).code == 0
     assert hosts["n1"].read(UNIT) == ""
+
+
+@pytest.mark.slow
+def test_a_wrong_path_of_java_is_named_instead_of_a_package(hosts):
+    hosts.lose("n3")
+    hosts.variables["aether_java_install"] = False
+    refusal = refusal_of(hosts.run(SITE, "-e", "aether_java=/opt/none/java"))
+    assert "aether_java is /opt/none/java" in refusal
+    assert "aether_java_package" not in refusal
+    assert hosts.run(SITE).started == ["n3"]

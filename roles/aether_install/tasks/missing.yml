@@ -28,10 +28,15 @@
         that: aether__java_now.java_version >= aether_java_version | int or ansible_check_mode
         fail_msg: >-
           {{ inventory_hostname }} has Java {{ aether__java_now.java_version or '(none)' }}. This Aether version needs Java
-          {{ aether_java_version }}. {{ aether__package_trouble ~ ' ' if aether__package_result | default({}) is failed else '' }}Set
-          aether_java_package to a package that the host can install. Or install Java
-          yourself, and set aether_java to its path. [java]
+          {{ aether_java_version }}. {{ aether__package_trouble ~ ' ' if aether__package_result | default({}) is failed else '' }}{{
+          aether__of_command if aether_java != 'java' else aether__of_package }} [java]
         quiet: true
+      vars:
+        aether__of_command: >-
+          aether_java is {{ aether_java }}. Set it to the path of a suitable Java, or remove it, so that the playbook looks for one.
+        aether__of_package: >-
+          {{ 'Set aether_java_package to a package that the host can install' if aether_java_install | bool else 'Set aether_java_install to true' }}.
+          Or install Java yourself, and set aether_java to its path.
 
 - name: Create the group {{ aether_user_group }}
   ansible.builtin.group:
