@@ -5,7 +5,8 @@
 
 # The action plugin of this name runs the module's code on the controller. That code is in plugins/:
 #   ARGUMENT_SPEC and run()     module_utils/operations/members/drain.py
-#   the drain and its rollback  module_utils/generations/*/drain.py
+#   the drain and its rollback  module_utils/generations/alpha/drains/drain.py
+#   the same on 1.0.0-rc4       module_utils/generations/rc4/drain.py
 #   one member at a time        action/aether_drain.py
 #   the connection options      module_utils/api/connection.py
 

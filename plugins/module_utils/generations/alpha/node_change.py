@@ -121,8 +121,10 @@ class NodeChange:
             self.service["release"] = self.wanted["release"] = self.step.release
 
     def run(self) -> Data:
+        drains = self.step.graceful and not self.step.skips_drain
         try:
-            return self.change()
+            with owner_of(self.session).asking_last(self.name if drains else ""):
+                return self.change()
         except ShortListFailed as reason:
             return self.fall_back(str(reason))
 

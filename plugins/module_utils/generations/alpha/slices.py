@@ -26,7 +26,6 @@ from .deploying.rollout import Rollout
 from .dialect.clock import read_clock
 from .drains.removal_room import make_room_for_removal
 from .instances.held_counts import hold_counts, unheld_counts
-from .instances.minimums import minimums_for
 from .instances.owner import Leeway, owner_of
 
 LONGEST_START = 120.0  # seconds that the product gives a loaded slice to become active
@@ -42,11 +41,7 @@ class Slices(PlainSlices):
         return Restoration(self.session, saved)
 
     def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
-        owner = owner_of(self.session)
-        owner.moves.allow(minimums_for(self.session, counts))
-        owner.moves.drop_unplaced(counts)
-        owner.lower_where_easy(counts, Leeway(spared=leaving))
-        owner.align_lowered_counts()
+        owner_of(self.session).lower_where_easy(counts, Leeway(spared=leaving))
 
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return hold_counts(self.session, counts)

@@ -57,8 +57,6 @@ class Executor(executor.Executor):
 
     def _prepare(self) -> None:
         super()._prepare()
-        if self.plan.new_minimum:
-            self.owner.moves.allow({self.plan.artifact: self.plan.new_minimum})
         self.owner.outlast_repeated_writes(self._changes_of_counts())
         if self.plan.current and self.plan.step in ("delete", "replace"):
             before_deletion(self.session, self.plan.current)
@@ -111,6 +109,10 @@ class Executor(executor.Executor):
         elif self.plan.blueprint:
             self._apply(self.plan.blueprint)
         return watch
+
+    def _scale(self, artifact: str, count: int) -> None:
+        self.owner.moves.allow_count(artifact, count)
+        super()._scale(artifact, count)
 
     def _delete(self, why: str) -> None:
         super()._delete(why)

@@ -25,7 +25,6 @@ from ....operations.applications.released import former_blueprint, read_document
 from ....operations.applications.rollback import restore, roll_back, steps_back_to
 from ....operations.applications.slices import PlainRollout
 from ....operations.generation import JarStore
-from ..instances.applying import align_blueprints
 from . import stand_in
 from .executor import Executor
 
@@ -60,7 +59,7 @@ class Rollout(PlainRollout):
             self._unload_surplus()
         self._end_interim_counts()
         if self.plan.new_minimum:  # it was applied with the previous count
-            align_blueprints(self.session, [self.plan.artifact])
+            self._owner.align_blueprints([self.plan.artifact])
 
     def carry_out(self) -> Outcome:
         return self.executor.run(self._preview if self.session.check_mode else self._protect_routes)

@@ -36,7 +36,6 @@ from ....operations.members.drain import ARGUMENT_SPEC
 from ....operations.session import Session, common_result
 from ....operations.step_log import StepLog
 from ....operations.via_leader import WriteFailed, ask, key_refusals, refused
-from ..instances.applying import restore_blueprints
 from ..instances.drain_progress import Strict, follow_drain
 from ..instances.minimums import own_minimum
 from ..instances.moves import OFF_DUTY, PATIENCE
@@ -68,8 +67,9 @@ def run(params: Options, session: Session) -> Data:
         name = ""
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
         raise AetherError("cannot", CANNOT % (dialect.NAME, name))
-    intents = owner_of(session).debts.intents
-    with intents.locked(name) if name and not session.check_mode else nullcontext():
+    owner = owner_of(session)
+    lock = owner.debts.intents.locked(name) if name and not session.check_mode else nullcontext()
+    with lock, owner.asking_last(name):
         drain = Drain(name, params, session)
         try:
             drain.finish_interrupted()
@@ -113,7 +113,6 @@ class Drain:
         self.debts = self.owner.debts
         self.intents = self.debts.intents
         self.moves = self.owner.moves
-        self.moves.asked_last = node
         self.waited = self.moves.waited
         session.look()
         self.intent = self.debts.of(node)
@@ -360,7 +359,7 @@ class Drain:
         if self.check_mode:
             return ""
         try:
-            restore_blueprints(self.session, artifacts, minimums)
+            self.owner.restore_blueprints(artifacts, minimums)
         except AetherError as error:
             targets = self.look.layout.targets
             self.debts.note(node, {a: targets[a] for a in artifacts if a in targets})

@@ -26,7 +26,6 @@ from ....operations.best_effort import best_effort
 from ....operations.members import balancer
 from ....operations.routes import confirmed_stale_calls
 from ....operations.session import Session
-from ..instances.applying import align_blueprints
 from ..instances.moves import INSTANCE_TIMEOUT, PATIENCE, without_room
 from ..instances.owner import Leeway, owner_of
 from ..order.leaving import dialled_by
@@ -34,7 +33,7 @@ from .busy_slices import BusySlices, are_replaced
 from .room import make_room
 
 ATTEMPTS = 3  # to drain, and to make room for each; a stale entry or the autoscaler may take it
-STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
+STALE_FOR = 400.0  # seconds; the leader removes a stale UNLOADING within six minutes
 LOWER_COUNT = "lower an instance count"  # without that, the step only takes longer
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
 NOT_FREE = "No other member stays free for its slices."
@@ -52,7 +51,6 @@ class Eviction:
         self.timeout = timeout
         self.owner = owner_of(session)
         self.moves = self.owner.moves
-        self.moves.asked_last = node
         spared = dialled_by(staying, leaving=set(session.members).difference(staying))
         self.leeway = Leeway(node, spared=spared, predicts_unloads=True)
         self._staying = len(staying)
@@ -101,7 +99,7 @@ class Eviction:
             self._wait_while_shown(lambda entry: entry.state == LOADED and entry.node != self.node)
         with best_effort(self.session, "update the blueprints' counts before the leader changes"):
             self.session.observe()
-            align_blueprints(self.session, self.session.last.layout.targets)
+            self.owner.align_blueprints(self.session.last.layout.targets)
 
     def begin_restoring(self) -> None:
         """Raise one lowered count, and leave the wait and the others to the task that follows.
@@ -144,7 +142,7 @@ class Eviction:
         if not counts:
             return
         self._make_room(counts)
-        align_blueprints(self.session, counts)  # a leader that returns may go by them
+        self.owner.align_blueprints(counts)  # a leader that returns may go by them
 
     def _make_room(self, counts: Mapping[str, int]) -> None:
         """The step ends a drain that the user holds, so it takes over that debt."""
@@ -209,7 +207,7 @@ class Eviction:
             self.owner.repair()  # the keepers stand back for all these minutes
             entries = blocking_entries()
             shown = some([f"{short(e.artifact)} is {e.state} on {e.node}" for e in entries])
-            return not entries, f"{shown}, so no member is free. That can last six minutes."
+            return not entries, f"{shown}, so no member is free. A step waits up to {limit:g} s."
 
         self.session.observe()
         entries = blocking_entries()

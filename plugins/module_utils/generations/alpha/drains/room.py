@@ -14,7 +14,6 @@ from collections.abc import Callable, Mapping
 
 from ....basics.errors import AetherError
 from ....cluster.count_rule import describe_changes
-from ..instances.minimums import minimums_for
 from ..instances.owner import Leeway, Owner
 
 
@@ -28,7 +27,8 @@ def make_room(
     """Lower slices to these counts, and tell whether every route has stayed reachable.
 
     1. Let ``note`` write down the debt (debts.py), because the run may be killed from here on.
-    2. Lower the minimums that forbid the counts. No instance moves.
+    2. Raise AetherError (``cannot``) if a minimum forbids a count, and cannot be lowered. Each of
+       the others falls together with its count.
     3. Give up the wanted instances that do not run. That unloads nothing.
     4. Unload the others one at a time, each only if no member loses a route or a subscription by
        it. Where none can go, the owner first moves instances, for which it needs free members.
@@ -38,10 +38,10 @@ def make_room(
     """
     session = owner.session
     note(counts)
-    owner.moves.allow(minimums_for(session, counts))
+    owner.moves.require_allowable(counts)
     if session.check_mode:
         for artifact, count in _not_reached(owner, counts).items():
-            owner.moves.scale(artifact, count)
+            owner.moves.lower(artifact, count)
         return True
     before = session.last.layout.targets
     keeps_routes = True

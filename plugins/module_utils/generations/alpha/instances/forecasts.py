@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from ....operations.session import Session
 from ....operations.via_leader import write_through
@@ -72,11 +72,8 @@ class Forecasts:
         planner = self.planner_without(artifacts)
         if not (artifacts and planner.exposed_by_removal()):
             return
-        if lowest := self.tables.lowest_counts(artifacts, for_good):
-            self.moves.allow(lowest)
-            minimums = {**planner.layout.minimums, **lowest}
-            planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
-        self._list(planner.shrinking() or planner.before_removal())
+        lowest = self.tables.lowest_counts(artifacts, for_good)
+        self._list(planner.shrinking(lowest) or planner.before_removal())
 
     def list_protection(self, artifacts: Collection[str], fixed: Collection[str]) -> None:
         """List those of the first move of ``Owner.before_removal``."""
@@ -106,7 +103,9 @@ class Forecasts:
         if move.kind == "add":
             self.repair.add([move.subject])
         elif move.kind == "unload":
-            self.moves.set_count(move.subject, self.session.last.layout.targets[move.subject] - 1)
+            count = self.session.last.layout.targets[move.subject] - 1
+            self.moves.allow_count(move.subject, count)
+            self.moves.set_count(move.subject, count)
         else:
             with keeping_subscriptions(self.session, [move.subject]):
                 request = self.session.dialect.drain(move.subject)

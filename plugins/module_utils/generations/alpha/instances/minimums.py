@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from ....cluster.failures import changed_by_autoscaler
 from ....cluster.placement import wanted_numbers
-from ....operations.applications.released import read_documents, read_held_slices
+from ....operations.applications.released import kept_file, read_documents, read_held_slices
 from ....operations.session import Session
 from ....operations.via_leader import ask
 from ....saving.blueprint_files import as_written
@@ -32,6 +32,22 @@ def own_minimum(session: Session, artifact: str) -> int | None:
         return None
     is_overwritten = shown == count and artifact in changed_by_autoscaler(session.events())
     return None if is_overwritten else shown
+
+
+def fixed_minimums(session: Session, counts: Mapping[str, int]) -> list[str]:
+    """List the slices whose minimum forbids these counts, and cannot be lowered.
+
+    Only a blueprint that lists the slice can do that. In a file with further sections, the user's
+    minAvailable is never changed.
+    """
+    shown = session.last.layout.minimums
+    forbidden = {a for a, count in counts.items() if shown.get(a, 0) > count}
+    for document in read_documents(session) if forbidden else ():
+        file = kept_file(session, document)
+        entries = file.slices if file and file.more else ()
+        written = {s.artifact: s.minimum for s in entries if not s.default_minimum}
+        forbidden -= {a for a in document.slices if written.get(a, 0) <= counts.get(a, 0)}
+    return sorted(forbidden)
 
 
 def minimums_for(session: Session, counts: Mapping[str, int]) -> dict[str, int]:

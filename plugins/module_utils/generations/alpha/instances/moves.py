@@ -10,7 +10,7 @@ Whatever unloads here keeps the subscriptions.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from ....api.client import Write
 from ....basics.errors import AetherError
@@ -22,6 +22,7 @@ from ....cluster.report import short
 from ....operations.session import Session
 from ....operations.via_leader import ask, write_through
 from .applying import set_minimums
+from .minimums import fixed_minimums, minimums_for
 from .route_tables import names
 from .unloading import keeping_subscriptions, remove_left_overrides
 
@@ -68,10 +69,18 @@ def surplus_after_move(view: View, node: str) -> list[str]:
     return surplus
 
 
+def _forbidden_by_minimum(artifacts: Collection[str]) -> AetherError:
+    return AetherError(
+        "cannot",
+        f"The minAvailable of {names(artifacts)} allows no fewer instances. Lower it in the"
+        " blueprint.",
+    )
+
+
 class Moves:
     """Changes counts and lifecycle states, and waits for the outcome.
 
-    ``asked_last``: the member that the task drains or stops. It gets writes after all others.
+    ``asked_last``: the member that gets writes after all others; see ``Owner.asking_last``.
     ``waited``: the sum of all waits. In check mode, writes are only listed.
     """
 
@@ -117,7 +126,25 @@ class Moves:
                 hosts.discard(member)  # it is drained, so its entry is stale
             fitting = max(count, len(hosts))
             if fitting < layout.targets.get(artifact, 0):
-                self.scale(artifact, fitting)
+                self.lower(artifact, fitting)
+
+    def lower(self, artifact: str, count: int) -> None:
+        """Scale a slice down, and lower its minimum if that is in the way."""
+        self.allow_count(artifact, count)
+        self.scale(artifact, count)
+
+    def require_allowable(self, counts: Mapping[str, int]) -> None:
+        """Raise AetherError if a minimum cannot fall, before other slices give up instances."""
+        if fixed := fixed_minimums(self.session, counts):
+            raise _forbidden_by_minimum(fixed)
+
+    def allow_count(self, artifact: str, count: int) -> None:
+        """Lower the minimum for a count that is set next. Raises AetherError if it stays.
+
+        Do not wait after this: the autoscaler may use the lower minimum within seconds, and its
+        unload deletes a subscription (docs/product.md 6).
+        """
+        self.allow(minimums_for(self.session, {artifact: count}))
 
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts. Raises AetherError if one stays."""
@@ -128,11 +155,7 @@ class Moves:
 
         set_minimums(self.session, forbidden())
         if forbidden() and not self.session.check_mode:
-            raise AetherError(
-                "cannot",
-                f"The minAvailable of {names(forbidden())} allows no fewer instances. Lower it in"
-                " the blueprint.",
-            )
+            raise _forbidden_by_minimum(forbidden())
 
     def activate(self, member: str) -> None:
         """Put the member back on duty, if the last look shows it off duty."""

@@ -10,7 +10,8 @@ It reaches a count in these steps, and no member loses a route or a subscription
 2. Choose one move (route_plan.py): unload an instance, start an extra one, or drain a member and
    put it back on duty. The caller's ``Leeway`` says which members may be drained.
 3. Wait until Aether can no longer repeat an earlier write there (repeated_writes.py).
-4. Make the move. moves.py keeps the subscriptions, and lowers a minimum that is in the way.
+4. Make the move. moves.py keeps the subscriptions. A minimum that is in the way falls only now,
+   and only for this unload, so that the autoscaler cannot use it during a wait.
 5. Read the route tables again, because the leader decides where an instance starts and which one
    goes. Then continue with 1, until no move is left or the task's time for moves is over.
 
@@ -23,14 +24,15 @@ from __future__ import annotations
 
 import time
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 
 from ....basics.errors import AetherError
 from ....basics.waiting import wait_for
 from ....cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
 from ....cluster.model import DRAINING, View
-from ....cluster.placement import SETTLING, unsettled
+from ....cluster.placement import SETTLING, unsettled, wanted_numbers
 from ....cluster.report import short
 from ....cluster.routes import Routing
 from ....operations.applications.released import read_documents
@@ -41,7 +43,13 @@ from ....operations.session import Session
 from ....operations.step_log import StepLog
 from ....operations.via_leader import WriteFailed
 from ..order.leaving import found_by_address
-from .applying import align_lowered_counts, set_minimums
+from .applying import (
+    align_blueprints,
+    align_lowered_counts,
+    apply_again,
+    restore_blueprints,
+    set_minimums,
+)
 from .debts import Debts
 from .drain_progress import BestEffort, follow_drain
 from .forecasts import Forecasts
@@ -100,6 +108,16 @@ class Owner:
         self._has_moved = False
         self._drained_at = NEVER
         self._seconds_moving = 0.0
+
+    @contextmanager
+    def asking_last(self, member: str) -> Iterator[None]:
+        """Send the block's moves through other members, because this one drains or stops."""
+        before = self.moves.asked_last
+        self.moves.asked_last = member
+        try:
+            yield
+        finally:
+            self.moves.asked_last = before
 
     # --- extra instances
 
@@ -177,8 +195,11 @@ class Owner:
         return predicting.unloading(counts)
 
     def lower_where_easy(self, counts: Mapping[str, int], leeway: Leeway) -> None:
-        """Unload those instances that can go without any other move."""
+        """Give up those instances that can go without any other move."""
+        self.moves.require_allowable(counts)
+        self.moves.drop_unplaced(counts)
         self._follow(lambda planner: planner.unloading(counts), leeway=leeway)
+        self.align_lowered_counts()
 
     def announce_instances_on(self, members: Collection[str], seconds: float) -> None:
         """Drain these members if a slice is known on one host only, and they run all the rest."""
@@ -197,12 +218,11 @@ class Owner:
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
         self.session.observe()
-        self.moves.allow(counts)  # the autoscaler may have raised a minimum meanwhile
         planner = self._planner()
         above = planner.above(counts)
         self._announce_gap(set().union(*map(planner.exposed_by_unload, above)))
         for artifact in above:
-            self.moves.scale(artifact, counts[artifact])
+            self.moves.lower(artifact, counts[artifact])
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         """Scale slices down until their removal costs no other one its routes.
@@ -212,8 +232,9 @@ class Owner:
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
         self.session.say(f"Scaling {names(artifacts)} down first, to keep other slices reachable.")
-        self.moves.allow(self._tables.lowest_counts(artifacts, for_good))
-        self._follow(RoutePlanner.shrinking, artifacts)
+        lowest = self._tables.lowest_counts(artifacts, for_good)
+        self.moves.require_allowable(lowest)
+        self._follow(lambda planner: planner.shrinking(lowest), artifacts)
 
     def before_replacement(self, artifacts: Collection[str]) -> None:
         """Make the counts of these versions their minimums, before other versions replace them.
@@ -397,10 +418,32 @@ class Owner:
                 break
         return planner
 
+    # --- blueprints; applying them with the wanted counts moves no instance
+
+    def align_blueprints(self, artifacts: Collection[str]) -> None:
+        """Write the counts of these slices into their blueprints, by which a new leader may go."""
+        align_blueprints(self.session, artifacts)
+
     def align_lowered_counts(self) -> None:
         """Without that the counts are reached, too, but a new leader may start more instances."""
         with best_effort(self.session, "write the lower counts into the blueprints"):
             align_lowered_counts(self.session)
+
+    def restore_blueprints(self, artifacts: Collection[str], minimums: Mapping[str, int]) -> None:
+        """After a drain, give the blueprints their counts and these minimums back."""
+        restore_blueprints(self.session, artifacts, minimums)
+
+    def keep_from_autoscaler(self, artifacts: Collection[str]) -> None:
+        """Make the present counts of these slices their minimums."""
+        targets = self.session.last.layout.targets
+        set_minimums(self.session, {artifact: targets[artifact] for artifact in artifacts})
+
+    def restore_versions(self, reasons: Mapping[str, str]) -> list[str]:
+        """Bring back versions that the autoscaler has replaced. ``reasons``: a sentence for each.
+
+        Returns a sentence for each blueprint.
+        """
+        return apply_again(self.session, wanted_numbers(self.session.last), reasons)
 
     # --- moving
 
@@ -483,7 +526,7 @@ class Owner:
     def _unload(self, artifact: str) -> None:
         before = self._planner().layout
         count = before.targets[artifact] - 1
-        self.moves.allow({artifact: count})
+        self.moves.allow_count(artifact, count)
         # A count that is set during the recount is carried out twice. An unload waits for its own.
         time.sleep(max(0.0, self._drained_at + RECOUNTS_AFTER - time.monotonic()))
         try:

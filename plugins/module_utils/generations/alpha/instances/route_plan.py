@@ -110,16 +110,18 @@ class RoutePlanner:
                 return Move("add", artifact)
         return None
 
-    def shrinking(self) -> Move | None:
+    def shrinking(self, minimums: Mapping[str, int]) -> Move | None:
         """Lower the leaving slices toward their minimums: the tables then forget fewer hosts.
 
         At the minimums, announce the instances that would outlast the removal.
+        ``minimums``: those that count in place of the shown ones.
         """
         exposed = self.exposed_by_removal()
         if not exposed:
             return None
         routed = self.routing.routes.keys() & set(self.leaving)
-        lowest = {artifact: self.layout.minimums.get(artifact) or 1 for artifact in routed}
+        allowed = {**self.layout.minimums, **minimums}
+        lowest = {artifact: allowed.get(artifact) or 1 for artifact in routed}
         erased = self._hosts_of_leaving()
         outlasting = [member for member in self._forgotten_hosts(exposed) if member not in erased]
         return self.toward(lowest) or self.draining(outlasting)

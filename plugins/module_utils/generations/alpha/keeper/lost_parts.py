@@ -16,8 +16,8 @@ from ....operations.applications.jars import upload_through
 from ....operations.session import Session
 from ....operations.state.upkeep import KeeperHost, log
 from ....operations.via_leader import key_refusals
-from ..instances.applying import apply_again
 from ..instances.missing_instances import downgraded
+from ..instances.owner import owner_of
 
 # Seconds until lost parts are applied again: first, and at most.
 FIRST, LONGEST = 20.0, 600.0
@@ -79,7 +79,7 @@ class LostParts:
             now = writing.look()  # older counts would unload what another keeper has just added
             sentences = writing.generation.members.start_missing(writing, now)
             try:
-                sentences += apply_again(writing, wanted_numbers(writing.last), replaced)
+                sentences += owner_of(writing).restore_versions(replaced)
             except AetherError as error:  # it is tried again later
                 sentences.append(error.message)
             for sentence in sentences:

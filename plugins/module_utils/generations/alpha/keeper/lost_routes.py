@@ -18,7 +18,6 @@ from ....cluster.look import Look
 from ....cluster.routes import Routing
 from ....operations.session import Session
 from ....operations.state.upkeep import KeeperHost, log
-from ..instances.applying import set_minimums
 from ..instances.owner import owner_of
 
 # So many repairs of one slice within so many seconds: something undoes them.
@@ -71,7 +70,7 @@ def _keep_from_autoscaler(session: Session, artifacts: Collection[str]) -> None:
     counts = session.observe().layout.targets
     autoscaled = changed_by_autoscaler(session.events()).intersection(artifacts, counts)
     try:
-        set_minimums(session, {artifact: counts[artifact] for artifact in autoscaled})
+        owner_of(session).keep_from_autoscaler(autoscaled)
     except AetherError as error:  # the repair itself is done
         log(f"The autoscaler may undo the repair. {error.message}")
         return

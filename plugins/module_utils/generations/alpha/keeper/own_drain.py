@@ -44,11 +44,10 @@ def can_stop_unnoticed(session: Session, node: str) -> bool:
 def drained(host: KeeperHost) -> Iterator[None]:
     """Move the node's slices away if that is possible. Without a restart, it is on duty again."""
     node = host.me
-    with host.connect() as session:
+    with host.connect() as session, owner_of(session).asking_last(node):
         session.observe()
         owner = owner_of(session)
         moves = owner.moves
-        moves.asked_last = node
         if not (session.ask(node, v1.read_view).loaded and can_drain(moves.leaders_view(), node)):
             yield
             return
