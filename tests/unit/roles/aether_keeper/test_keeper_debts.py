@@ -4,6 +4,8 @@
 
 """A keeper restores the counts of a held drain, once a start of its node has ended that drain."""
 
+import sys
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk
 
@@ -55,6 +57,29 @@ def test_the_count_comes_back_after_the_restart_and_only_once(made):
     lower(hosts)
     hosts.settle()
     assert count(hosts) == 1
+
+
+def minimum(hosts):
+    return hosts.cluster.get("n1", "/api/slices")["slices"][0]["minInstances"]
+
+
+@pytest.mark.parametrize("write", ["scale", "apply"])
+def test_a_write_that_fails_is_tried_again(made, monkeypatch, write):
+    """After the count has risen, the next try still owes the minimum."""
+    hosts = made()
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_debt.RETRY_AFTER", 0.0, raising=False)
+    note(hosts, restore={CART: {**DEBT[CART], "minimum": 2}})
+    drain_n3(hosts)
+    hosts.settle()
+    restart_n3(hosts)
+
+    def fail(*_arguments):
+        raise hosts.program.AetherError("write_failed", "No member has taken the write.")
+
+    with monkeypatch.context() as patches, pytest.raises(hosts.program.AetherError, match="taken"):
+        patches.setitem(vars(sys.modules["aether.generations.alpha.dialect.api"].v1), write, fail)
+        hosts.rounds_until(lambda: False, "the failure", 2.0)
+    hosts.rounds_until(lambda: (count(hosts), minimum(hosts)) == (2, 2), "count and minimum", 2.0)
 
 
 @pytest.mark.parametrize(

@@ -5,29 +5,33 @@
 """A keeper restores the counts of a held drain, once the start of its node has ended that drain.
 
 It cannot end the note on the other hosts, so the next playbook does that. Until then people may
-scale the slice, so the keeper pays only once, and only soon after the start.
+scale the slice, so the keeper pays only soon after the start, and stops once it has succeeded.
 """
 
 from __future__ import annotations
 
 import json
+import time
 from contextlib import suppress
 
+from ....basics.errors import AetherError
+from ....cluster.drain_plan import Counts
 from ....cluster.look import Look
 from ....host.disk import Disk
 from ....operations.state.upkeep import KeeperHost, log
 from ....saving import stored
-from ..instances.applying import restore_blueprints
 from ..instances.intents import FORM, Intent
 from ..instances.owner import owner_of
 
 PAYS_WITHIN = 600.0  # seconds after the start of the node
+RETRY_AFTER = 20.0  # seconds; the keeper's other repairs run in between
 
 
 class OwnDebt:
     def __init__(self, host: KeeperHost):
         self.host = host
         self._paid_for: str | None = None  # the start of the node
+        self._next_try = float("-inf")
 
     def pay(self, look: Look) -> bool:
         """Returns whether it has changed the cluster. Raises AetherError."""
@@ -41,15 +45,29 @@ class OwnDebt:
         own = [note for note in notes if note["node"] == host.me and note["hold"]]
         if is_draining or not own or self._paid_for == host.run_of_node():
             return False
-        self._paid_for = host.run_of_node()
-        with host.connect() as session:
+        if time.monotonic() < self._next_try:
+            return False
+        start = host.run_of_node()
+        try:
+            has_written = self._restore(own[0]["restore"])
+        finally:
+            self._next_try = time.monotonic() + RETRY_AFTER
+        self._paid_for = start
+        return has_written
+
+    def _restore(self, debts: Counts) -> bool:
+        """Raise the counts, then the blueprints of all slices: an earlier try may have ended."""
+        me = self.host.me
+        with self.host.connect() as session:
             session.look()
             owner = owner_of(session)
-            payment = owner.debts.due(host.me, own[0]["restore"])
+            payment = owner.debts.due(me, debts)
             for artifact, count in payment.counts.items():
-                log(f"The drain of {host.me} has ended. The keeper raises {artifact} to {count}.")
+                log(f"The drain of {me} has ended. The keeper raises {artifact} to {count}.")
                 owner.moves.scale(artifact, count)
-            restore_blueprints(session, payment.counts, payment.minimums)
+                if session.last.layout.targets.get(artifact) != count:
+                    raise AetherError("not_settled", f"{artifact} does not get {count} instances.")
+            owner.restore_blueprints(debts, payment.minimums)
             return bool(session.actions)
 
     def _open_notes(self) -> list[Intent]:
