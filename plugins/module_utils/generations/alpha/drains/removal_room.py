@@ -10,6 +10,7 @@ its member with the instances on it.
 The unloads make the route tables forget members. A step moves the instances of such a member when
 it needs them, but it may not drain most of those that leave (leaving.py). It would have to start an
 extra instance, and the next step would lower that count again. So those members are drained here.
+That only saves moves, so its failure does not end the removal.
 """
 
 from __future__ import annotations
@@ -19,8 +20,10 @@ from functools import partial
 
 from ....api.client import EndpointTrouble
 from ....basics.errors import AetherError
+from ....cluster.count_rule import describe_changes
 from ....cluster.extra_instances import wanted_counts
 from ....cluster.serving_capacity import Room
+from ....operations.best_effort import best_effort
 from ....operations.session import Session
 from ..instances.owner import Leeway, owner_of
 from ..order.leaving import dialled_by
@@ -29,8 +32,8 @@ from .room import make_room
 
 MOVES_WITHIN = 1800.0  # seconds; half of the time for which a change holds the lock
 ADVICE = (
-    "Lower the counts first with the playbook scale_slices, which may restart a member for it. To"
-    " accept that members may stop without a drain, add -e aether_allow_lost_routes=true."
+    "First lower these counts with the playbook scale_slices, which may restart a member for it:"
+    " {}. To accept that members may stop without a drain, add -e aether_allow_lost_routes=true."
 )
 
 
@@ -45,14 +48,16 @@ def make_room_for_removal(session: Session, room: Room) -> set[str]:
     before = {**session.last.layout.targets, **wanted_counts(owner.extras())}
     staying = sorted(set(session.last.ids).difference(room.leaving))
     afterwards = {a: min(room.wanted.get(a, count), len(staying)) for a, count in before.items()}
-    counts = room.counts(session.last.layout.targets)
+    running = session.last.layout.targets
+    counts = room.counts(running)
     # The end of a note puts its member on duty, which must not hit one that is drained on purpose.
     noted_for = min(session.last.layout.on_duty.intersection(staying), default=staying[0])
     note = partial(owner.debts.note, noted_for)
     try:
         make_room(owner, counts, partial(note, afterwards=afterwards), leeway)
         if room.is_required:  # all members run, so the new plan can afford another restart
-            owner.announce_instances_on(dialled_by(staying, room.leaving), MOVES_WITHIN)
+            with best_effort(session, "announce the instances of the members that leave"):
+                owner.announce_instances_on(dialled_by(staying, room.leaving), MOVES_WITHIN)
     except (AetherError, EndpointTrouble) as error:
         reason = f"No room could be made for the drains. {error}"
         kind = error.kind if isinstance(error, AetherError) else "no_member_answers"
@@ -60,7 +65,9 @@ def make_room_for_removal(session: Session, room: Room) -> set[str]:
         is_stuck_half_way = kind == "routes_at_risk" and bool(owner.drained)
         if room.is_required and not is_stuck_half_way:
             outcome = _restore(session, partial(note, counts, afterwards=before))
-            advice = ADVICE if kind == "routes_at_risk" else "Run the playbook again."
+            advice = "Run the playbook again."
+            if kind == "routes_at_risk":
+                advice = ADVICE.format(describe_changes(running, counts))
             raise AetherError(
                 kind, f"{reason} No member has stopped. {outcome} {advice}"
             ) from error

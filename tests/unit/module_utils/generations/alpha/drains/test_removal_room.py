@@ -12,8 +12,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     removal_room,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.moves import (  # noqa: E501
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.owner import (  # noqa: E501
+    Debts,
     Moves,
+    Owner,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     counts,
@@ -116,6 +118,29 @@ def test_no_count_rises_again_for_a_route_on_a_leaving_member(five, leaving, nam
     plays.assert_whole(3)
 
 
+@pytest.mark.parametrize("failing", ["note", "activate"])
+def test_a_failed_drain_before_the_first_step_does_not_end_the_removal(five, monkeypatch, failing):
+    """It fails before the member is drained, or leaves that member off duty."""
+
+    def fail(*_arguments):
+        failures.append(failing)
+        raise AetherError("write_failed", "No member has taken the write.")
+
+    def announce_and_fail(*arguments):
+        with monkeypatch.context() as patches:
+            patches.setattr({"note": Debts, "activate": Moves}[failing], failing, fail)
+            announce(*arguments)
+
+    failures = []
+    announce = Owner.announce_instances_on
+    monkeypatch.setattr(Owner, "announce_instances_on", announce_and_fail)
+    plays = five(names=("cart", "mail", "tax", "pay"), forgets_scaling=True)
+    plays.run(REMOVE)
+    assert failures
+    assert plays.cluster.running() == ["n1", "n2", "n3"]
+    plays.assert_whole(3)
+
+
 @slow
 def test_without_the_variable_the_previous_counts_come_back(five):
     plays = five(instances=3)
@@ -178,6 +203,25 @@ def test_without_room_no_member_stops_unless_that_is_allowed(five):
     plays.assert_whole(5)
     room = {"leaving": ["n5", "n4"], "most_instances": 2, **plays.counts}
     assert max(plays.task(counts, allow_lost_routes=True, **room)["diff"]["after"].values()) > 2
+
+
+@slow
+def test_the_counts_that_a_refused_removal_names_let_it_begin(five):
+    names = ("cart", "mail", "news", "pay", "stock", "tax")
+    plays = five(names=names, instances=5, unloads="cart=n1 mail=n2 news=n3 pay=n4 stock=n5")
+    with pytest.raises(AetherError, match=r"scale_slices.*: cart, .* 5 -> 2\. "):
+        plays.run(REMOVE)
+    plays.counts = {"slice_instances": "2"}
+    for _restart in range(12):  # as scale_slices.yml does with aether_graceful
+        try:
+            plays.scale_slices()
+            break
+        except AetherError as error:
+            plays.step({"node": error.data["restart"]})
+    plays.undrained.clear()
+    plays.run(REMOVE)
+    assert plays.undrained == []
+    plays.assert_whole(2)
 
 
 @slow
