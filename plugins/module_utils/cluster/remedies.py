@@ -67,6 +67,7 @@ REMEDIES = {
     "two_leaders": SITE_ON_APRIL,
     "split_views": Remedy(RESTART, on_rc4=NO_PLAY),
     "not_on_duty": Remedy(RESTART, on_rc4=NO_PLAY),
+    "drained": BY_HAND,
     "keeps_crashing": BY_HAND,
     "worker": Remedy(SITE),
     # Who the members are

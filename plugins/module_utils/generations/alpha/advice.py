@@ -14,6 +14,7 @@ from ...cluster.plan import Want
 from ...cluster.refusals import MOST, REFUSALS, SMALLEST
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
+from ...operations.status.drains import mark_drained
 from ...operations.status.lost_members import (
     outdated_inventory,
     removal,
@@ -60,7 +61,7 @@ class Advice:
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
     ) -> list[ToFix]:
-        return of_members(look, workers, hosts_up)
+        return mark_drained(of_members(look, workers, hosts_up), look)
 
     def of_changes(self, look: Look) -> list[ToFix]:
         return []

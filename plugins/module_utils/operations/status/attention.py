@@ -26,8 +26,8 @@ from ...cluster.stale_entries import BLOCKED, Place
 from ...saving.keepers import Report, is_saved
 
 NO_REMEDY = "No playbook fixes this."
-# These pass by themselves, or the playbook of the next finding goes on from there.
-NO_DEAD_END = ("moving", "left_behind", "masked")
+# These pass by themselves, bring their own command, or the next finding's playbook continues.
+NO_DEAD_END = ("moving", "drained", "left_behind", "masked")
 PASSES = "Aether usually corrects this by itself within five minutes. Run status again then."
 NO_KEEPER = (
     "No keeper answers on the host of %s. Install the keepers, and open their port for this"

@@ -55,6 +55,7 @@ from .attention import (
 )
 from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
+from .drains import with_ends_of_drains
 from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
 from .lost_members import outdated_line, without_effects
 from .lost_states import with_lost_states
@@ -174,7 +175,7 @@ def _held(session: Session) -> list[ToFix]:
 
 
 def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
-    """What an interrupted play has left lowered. Only the notes on the hosts show it."""
+    """What drains have lowered, and not restored. Only the notes on the hosts show it."""
     if not any(host.state.has_drains for host in hosts):
         return []
     try:
@@ -261,6 +262,7 @@ def _result(
     if params["compare"]:  # first, because the lock refuses the other remedies
         to_fix = [*stale_locks(hosts), *to_fix]
     to_fix += _lowered(session, hosts) or _count_drift(session, params)
+    to_fix = with_ends_of_drains(to_fix, hosts, params["command"])
     to_fix += _small_heap(session, look) if params["compare"] else []
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
     to_fix += application.findings()  # last, because each other finding may be its cause

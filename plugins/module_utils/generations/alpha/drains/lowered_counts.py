@@ -9,18 +9,18 @@ from __future__ import annotations
 from ....operations.session import Session
 from ..instances.owner import owner_of
 
+RESTORE = "Unless its playbook still runs, restore the number."
+
 
 def lowered_counts(session: Session) -> list[str]:
-    """A sentence for each such slice. A member that stays drained on purpose does not count."""
+    """Return a sentence for each such slice."""
     targets = session.last.layout.targets
     sentences = []
     for intent in owner_of(session).debts.intents.all():
-        if intent["hold"] and intent["phase"] == "drained":
-            continue
+        is_held = intent["hold"] and intent["phase"] == "drained"
         for artifact, counts in intent["restore"].items():
             if targets.get(artifact) == counts["to"] < counts["from"]:
-                sentences.append(
-                    f"A drain has lowered {artifact} from {counts['from']} to {counts['to']}"
-                    " instances. Unless its playbook still runs, restore the number."
-                )
+                change = f"lowered {artifact} from {counts['from']} to {counts['to']} instances."
+                of_user = f"The drain of {intent['node']} has {change}"
+                sentences.append(of_user if is_held else f"A drain has {change} {RESTORE}")
     return list(dict.fromkeys(sentences))

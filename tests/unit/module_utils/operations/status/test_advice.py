@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ast
 import json
+import shlex
 import subprocess
 import sys
 import time
@@ -313,9 +314,73 @@ def lost_connection(april):
 
 
 @case("not_on_duty")
-def drained(april):
+def stays_joining(april):
+    read_view = v1.read_view
+    process = april.cluster.nodes["n3"]
+
+    def joining(*asked):
+        view = read_view(*asked)
+        lifecycle = {**view.lifecycle, "n3": "JOINING"}
+        return replace(view, lifecycle=lifecycle) if april.cluster.nodes["n3"] is process else view
+
+    april.patches.setitem(vars(v1), "read_view", joining)
+    yield
+
+
+@case("drained")
+def drained_through_the_api(april):
     april.cluster.post("n1", "/api/node/drain/n3")
     yield
+    end_the_drains(april)
+
+
+@case("drained")
+def play_ended_after_its_drain(april):
+    april.cluster.scale("cart", 3)
+    april.task(drain, name="n3", make_room=True)
+    yield
+    assert f"The drain of n3 has lowered {CART} from 3 to 2" in " ".join(april.status()[1])
+    end_the_drains(april)
+    assert len(april.cluster.hosts("cart")) == 3
+
+
+@case("drained")
+def step_ended_after_its_drain(april):
+    april.cluster.scale("cart", 3)
+    april.task(drain, name="n3", make_room=True, hold=False)
+    yield
+    end_the_drains(april)
+
+
+@case("drained", size=5)
+def two_are_drained(april):
+    april.cluster.scale("cart", 5)
+    for name in ("n2", "n3"):
+        april.task(drain, name=name, make_room=True)
+    yield
+    end_the_drains(april)
+    assert len(april.cluster.hosts("cart")) == 5
+
+
+@case("drained", size=5)
+def drained_while_another_is_down(april):
+    april.cluster.scale("cart", 5)
+    april.task(drain, name="n3", make_room=True)
+    april.cluster.stop("n5")
+    yield
+    end_the_drains(april)
+    assert april.cluster.get("n1", "/api/slices")["slices"][0]["targetInstances"] == 5
+    april.run("pragmatica.aether.site")
+
+
+def end_the_drains(april):
+    """Run each task that ``status`` prints."""
+    table = april.status()[1]
+    assert "rolling_restart" not in " ".join(table)
+    for line in table:
+        if "pragmatica.aether.aether_drain" in line:
+            arguments = shlex.split(line)[-1].split()
+            april.task(drain, **dict(argument.split("=") for argument in arguments))
 
 
 @case("no_majority")
@@ -623,6 +688,15 @@ def previous_version_scaled(april):
 def interrupted_drain(april):
     april.cluster.scale("cart", 3)
     april.task(drain, name="n3", make_room=True, hold=False)
+    restart(april, "n3")
+    yield
+
+
+@case("lowered")
+def held_drain_ended_by_a_reboot(april):
+    april.cluster.scale("cart", 3)
+    april.task(drain, name="n3", make_room=True)
+    restart(april, "n3")
     yield
 
 
@@ -1189,7 +1263,8 @@ def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
         play = next(entry.play for entry in found if entry.code == walked.code)
         assert play.split()[:1] == walked.play.split()[:1]
         printed = f"    ansible-playbook pragmatica.aether.{play}" if play else f"    {NO_REMEDY}"
-        assert (printed in table) == (walked.code not in ("moving", "left_behind", "masked"))
+        has_no_line = walked.code in ("moving", "drained", "left_behind", "masked")
+        assert (printed in table) != has_no_line
         next(steps, None)
         if play:
             plays.run(printed)
