@@ -78,7 +78,8 @@ options:
       - Drain in spite of these refusals. A refused task lists their codes in
         RV(ignore:failure.refusals).
       - V(majority) means that the other members would have no majority.
-      - V(only_instance) means that the node runs the only active instance of a slice.
+      - V(only_instance) means that the node runs the only active instance of a slice, or that
+        making room needs a second instance of a slice that has one, to keep its routes.
       - V(deployment) means that a deployment is in progress.
       - V(unhealthy) means that not every member is healthy.
       - V(unsettled) means that a slice on the node does not have its wanted number of active
@@ -86,7 +87,8 @@ options:
       - V(no_room) means that no other node can take an instance. You can override this only with
         O(api=runbook), because with the other APIs such a drain never ends.
       - V(lost_routes) means that making room could make the routes of a slice unreachable for some
-        seconds. This is only a warning while slices have extra instances that a playbook has left
+        seconds, or on the drained node until it is back on duty. A slice with one instance may then
+        run twice. This is only a warning while slices have extra instances that a playbook has left
         behind.
     type: list
     elements: str
@@ -227,7 +229,8 @@ failure:
     - For branching on a failure, C(kind) and what belongs to it; C(refusals) with C(code),
       C(sentence) and C(option); C(undone), whether the drain was undone.
     - C(kind) is C(refused), C(not_drained), C(called_off), C(not_active), C(not_settled),
-      C(write_failed), C(cannot), C(intent), C(busy) or C(bad_input).
+      C(write_failed), C(cannot), C(intent), C(busy), C(bad_input), C(routes_at_risk) or
+      C(lost_routes).
   returned: on failure
   type: dict
   sample: {kind: refused, node: n3, refusals: [{code: no_room, option: "make_room: true", sentence:

@@ -36,10 +36,7 @@ ALLOWABLE = (
 
 REFUSALS = {
     "down": "%s does not answer. The cluster starts its slices on other nodes by itself.",
-    "majority": (
-        "Without %s the cluster would lose its majority. Start the members that are down, or add a"
-        " node."
-    ),
+    "majority": "Without %s the cluster would lose its majority.",
     "unhealthy": "The cluster is not healthy: %s",
     "deployment": "A deployment is in progress (%s). Wait until it has ended, or roll it back.",
     "no_member_answers": "It is unknown where slices are: %s.",
@@ -91,23 +88,36 @@ def plan_drain(
     stuck: list[Finding] = []
     scale: Counts = {}
     for artifact in seen.on(node):
-        refusal = _without_room(seen, node, artifact)
+        refusal = _without_room(seen, node, artifact, _more_members(look))
         if refusal and refusal.option == MAKE_ROOM and make_room:
-            now = seen.targets[artifact]
-            scale[artifact] = {"from": now, "to": now - 1}
+            fewer = _count_with_room(seen, node, artifact)
+            scale[artifact] = {"from": seen.targets[artifact], "to": fewer}
         elif refusal:
             stuck.append(refusal)
+    sentences = {code: REFUSALS[code] % about for code, about in cases.items() if about}
+    if "majority" in sentences:
+        sentences["majority"] += f" {_more_members(look)}."
     refusals = [
-        Finding(code, REFUSALS[code] % about, "allow: [%s]" % code if code in ALLOWABLE else None)
-        for code, about in cases.items()
-        if about
+        Finding(code, sentence, "allow: [%s]" % code if code in ALLOWABLE else None)
+        for code, sentence in sentences.items()
     ]
     allowed = ["allow: [%s]" % code for code in allow]
     return DrainPlan([r for r in refusals + stuck if r.option not in allowed], scale)
 
 
-def _without_room(seen: Layout, node: str, artifact: str) -> Finding | None:
-    """Why the slice cannot leave the node, None if it can.
+def _more_members(look: Look) -> str:
+    """Say how to get another healthy member."""
+    unhealthy = ", ".join(node for node in look.ids if node not in look.healthy)
+    return f"Bring {unhealthy} back with the playbook site" if unhealthy else "Add a node"
+
+
+def _count_with_room(seen: Layout, node: str, artifact: str) -> int:
+    """While a member is down, more instances may be wanted than can run."""
+    return min(seen.targets[artifact], len(seen.on_duty | {node})) - 1
+
+
+def _without_room(seen: Layout, node: str, artifact: str, more_members: str) -> Finding | None:
+    """Why the slice cannot leave the node, None if it can. ``more_members``: how to get one.
 
     Every other draining node with the slice needs a free node, too.
     """
@@ -121,14 +131,14 @@ def _without_room(seen: Layout, node: str, artifact: str) -> Finding | None:
     others = ", ".join(sorted(rivals | idle))
     places = ", ".join(sorted(placed))
     problem = f"No other node on duty is free for {artifact} (it runs on {places})."
-    advice = f"Put drained ones back on duty ({others})" if others else "Add a node"
+    advice = f"Put drained ones back on duty ({others})" if others else more_members
     minimum = max(1, seen.minimums.get(artifact, 1))
     option = None
     if count is None:
         option = "allow: [no_room]"
     elif rivals:
         advice += ", or wait until their drains have ended"
-    elif count <= minimum:
+    elif _count_with_room(seen, node, artifact) < minimum:
         advice += f": make_room never goes below minAvailable, which is {minimum}"
     else:
         advice += ", or run one instance less"
@@ -176,7 +186,7 @@ def what_is_left(
     seen, left = look.layout, []
     for artifact in seen.on(node):
         state, failure = seen.hosts[artifact][node].state, (failures or {}).get(artifact)
-        refusal = _without_room(seen, node, artifact)
+        refusal = _without_room(seen, node, artifact, _more_members(look))
         hold, text = "moving", "%s is still on %s (%s)" % (artifact, node, state)
         if failure and failure.node not in seen.active(artifact):
             text += ", and does not start on %s (%s)" % (failure.node, failure.reason)

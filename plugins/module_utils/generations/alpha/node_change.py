@@ -84,6 +84,7 @@ FALLS_BACK = (
     " continues in the other order: a member restarts first, and its slices run with one instance"
     " less meanwhile."
 )
+SITE_FIRST = "This task changes no other member, so run the playbook site before you repeat it."
 RESTART_IT = "Restart the service of the member that leaves, and run the playbook again."
 ADVICE = (
     "%s has its previous configuration and JAR again (%s), and is in sync. To continue, correct"
@@ -385,6 +386,8 @@ class NodeChange:
 
     def refused(self, refusals: list[Finding]) -> AetherError:
         text = "%s and the nodes after it are not changed. %s" % (self.name, explain(refusals))
+        if not self.step.count and {"out_of_sync", "not_back"} & {r.code for r in refusals}:
+            text += f" {SITE_FIRST}"
         data = [refusal.as_data() for refusal in refusals]
         result = common_result(self.session, self.session.last)
         return AetherError("refused", text, refusals=data, result=result)

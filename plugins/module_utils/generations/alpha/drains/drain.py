@@ -27,6 +27,7 @@ from ....cluster.drain_plan import (
     what_is_left,
     why_not_drained,
 )
+from ....cluster.extra_instances import wanted_counts
 from ....cluster.look import NO_VIEW, Look
 from ....cluster.model import DECOMMISSIONED, ON_DUTY
 from ....cluster.placement import NEXT_SLICE_AFTER, SETTLING, unsettled
@@ -43,16 +44,20 @@ from ..instances.owner import Leeway, owner_of
 from ..instances.route_plan import Move
 from ..instances.route_tables import names
 from .room import make_room
+from .room_advice import ACCEPT, safe_way, unsafe_way
 
 LOADS = ("LOAD", "LOADING")
 
 MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
-RESTART_FIRST = "Run the playbook rolling_restart, which announces the routes, and drain again."
-NOT_RESTORED = "Not restored: {}. When status shows a healthy cluster, run the playbook site."
-CANNOT = (
-    "The API '%s' can neither scale slices nor put a node back on duty. Restart %s, and it is on"
-    " duty again."
+WOULD_RUN_TWICE = (
+    "Making room for the drain of {node} could cost the routes of {singletons}. A second instance"
+    " would prevent that, but a slice with one instance may have to run only once."
 )
+UNDO_LATER = "The next run of aether_drain undoes it, unless that drains the same member again."
+START_IT = "It does not answer. Start it with the playbook site, which also ends its drain."
+NOT_RESTORED = "Not restored: {}. When status shows a healthy cluster, run the playbook site."
+CANNOT = "The API '%s' can neither scale slices nor put a node back on duty."
+RESTART_IT = "Restart %s, and it is on duty again."
 
 
 def run(params: Options, session: Session) -> Data:
@@ -66,7 +71,8 @@ def run(params: Options, session: Session) -> Data:
     if state == "settled":
         name = ""
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
-        raise AetherError("cannot", CANNOT % (dialect.NAME, name))
+        advice = "Drain without make_room." if state == "drained" else RESTART_IT % name
+        raise AetherError("cannot", f"{CANNOT % dialect.NAME} {advice}")
     owner = owner_of(session)
     lock = owner.debts.intents.locked(name) if name and not session.check_mode else nullcontext()
     with lock, owner.asking_last(name):
@@ -76,7 +82,10 @@ def run(params: Options, session: Session) -> Data:
             if not name:
                 return drain.result("")
             outcome = drain.activate() if state == "active" else drain.drain()
-            return drain.result(" ".join([outcome, *drain.remarks, *drain.owner.finish()]))
+            # No member may be free for the instance that would repair the drained one's routes.
+            accepts_loss = state == "drained" and "lost_routes" in params["allow"]
+            last_remarks = owner.finish(dispensable=name if accepts_loss else "")
+            return drain.result(" ".join([outcome, *drain.remarks, *last_remarks]))
         except AetherError as error:
             error.data = {"node": name, "result": drain.result(""), **error.data}
             raise
@@ -87,11 +96,9 @@ def settle(session: Session) -> None:
     run(with_defaults(ARGUMENT_SPEC, state="settled"), session)
 
 
-def _with_advice(error: AetherError) -> AetherError:
+def _with_advice(error: AetherError, *ways: str) -> AetherError:
     if error.kind == "routes_at_risk":
-        if error.data.get("restart"):
-            error.message += f" {RESTART_FIRST}"
-        error.message += " To drain all the same, set allow: [lost_routes]."
+        error.message = " ".join(filter(None, [error.message, *ways]))
     return error
 
 
@@ -136,12 +143,13 @@ class Drain:
         if why_not_drained(self.look, self.node):
             if self.check_mode and self.interrupted:
                 return "Then %s would be drained, unless that is refused." % self.node
+            extras_before = self.owner.extras()
             try:
                 self._follow_plan()
             except Exception as error:
                 if self.intent.get("phase") != "draining" or self.check_mode:
                     raise
-                raise self._undone(error) from None
+                raise self._undone(error, extras_before) from None
             text = "%s would be drained." if self.check_mode else "%s is drained."
         elif not self.dialect.HAS_LIFECYCLE and self.node in self.look.survives_without:
             self._drain_empty_node()
@@ -153,9 +161,14 @@ class Drain:
     def activate(self) -> str:
         restore = self.intent.get("restore", {})
         text = self._undo(self.node, restore)
-        moving = unsettled(self.look, restore)
-        if moving and not self.check_mode:
-            raise AetherError("not_settled", " ".join([text, *moving]))
+        if self.check_mode:
+            return text
+        layout = self.look.layout
+        text = " ".join([text, *unsettled(self.look, restore)])
+        # While another member is down, a restored count can be higher than the members can run.
+        awaited = [a for a in restore if set(layout.active(a)) != layout.on_duty]
+        if unsettled(self.look, awaited):
+            raise AetherError("not_settled", text)
         return text
 
     def finish_interrupted(self) -> None:
@@ -271,12 +284,20 @@ class Drain:
         counts = {artifact: change["to"] for artifact, change in scale.items()}
         # Extra instances are the collection's own, so they are no reason to refuse a drain.
         may_lose_routes = "lost_routes" in self.params["allow"] or bool(self.owner.extras())
+        singletons = self.owner.exposed_by_unloads(counts) & self.owner.singletons()
+        has_consent = {"only_instance", "lost_routes"}.intersection(self.params["allow"])
+        protected = set() if has_consent else singletons.difference(self.owner.extras())
+        # Before the first unload, which makes the tables forget a member.
+        ways = [self._safe_way(counts, protected), unsafe_way(singletons)]
         try:
+            if protected:
+                message = WOULD_RUN_TWICE.format(node=self.node, singletons=names(protected))
+                raise AetherError("routes_at_risk", message, restart="")
             keeps_routes = make_room(
                 self.owner, counts, prepare, Leeway(self.node), may_lose_routes
             )
         except AetherError as error:
-            raise _with_advice(error) from None
+            raise _with_advice(error, *ways) from None
         if not keeps_routes:
             self.remarks.append(MAY_FAIL)
         if self.check_mode:
@@ -287,6 +308,13 @@ class Drain:
         self._plan()  # meanwhile, the cluster may have changed
         return keeps_routes
 
+    def _safe_way(self, counts: Mapping[str, int], singletons: Collection[str]) -> str:
+        layout = self.look.layout
+        wanted = {**layout.targets, **wanted_counts(self.owner.extras())}
+        members = len(layout.on_duty | {self.node})
+        is_step = not self.params["hold"]
+        return safe_way(self.owner.routing, wanted, counts, members, singletons, is_step)
+
     def _protect_routes(self) -> None:
         if self.check_mode:
             self.remarks += self.owner.forecasts.of_drain(self.node)
@@ -295,7 +323,7 @@ class Drain:
             self.owner.before_drain(Leeway(self.node), keep_room=True)
         except AetherError as error:
             if error.kind != "routes_at_risk" or "lost_routes" not in self.params["allow"]:
-                raise _with_advice(error) from None
+                raise _with_advice(error, ACCEPT) from None
 
     def _look_and_repair(self) -> None:
         self.owner.start_repair(self.session.observe().layout.on(self.node))
@@ -309,8 +337,8 @@ class Drain:
 
     # --- undo
 
-    def _undone(self, error: Exception) -> AetherError:
-        """Undo the drain, and return the error with the outcome."""
+    def _undone(self, error: Exception, extras_before: Collection[str]) -> AetherError:
+        """Undo the drain and its extra instances, and return the error with the outcome."""
         if not isinstance(error, AetherError):
             text = "The drain of %s ended with an error: %r." % (self.node, error)
             error = AetherError("unexpected", text)
@@ -318,16 +346,17 @@ class Drain:
         try:
             outcome = self._undo(self.node, self.intent["restore"])
             done = self.dialect.CAN_ACTIVATE
+            added = self.owner.extras().keys() - set(extras_before)
+            outcome = " ".join([outcome, *self.owner.take_back(added)])
         except Exception as second:
-            text = "The drain could not be undone: %s The next run of aether_drain undoes it."
-            outcome = text % second
+            outcome = f"The drain could not be undone: {second} {UNDO_LATER}"
         error.message += " " + outcome
         error.data["undone"] = done
         return error
 
     def _undo(self, node: str, restore: Counts) -> str:
         """Put the node on duty, restore the numbers of instances, and forget the drain."""
-        sentences = [CANNOT % (self.dialect.NAME, node)]
+        sentences = [CANNOT % self.dialect.NAME, RESTART_IT % node]
         is_paid = True
         if self.dialect.CAN_ACTIVATE:
             sentences = [self._put_on_duty(node)]
@@ -432,7 +461,9 @@ class Drain:
             return "%s is not a member now, and is on duty after its next start." % node
         if not waited.met:
             text = "%s cannot be put back on duty: after %.0f s, %s."
-            raise AetherError("not_active", text % (node, waited.seconds, waited.last))
+            text %= (node, waited.seconds, waited.last)
+            is_down = self.look.leader and self.look.view(node) not in self.look.answering
+            raise AetherError("not_active", f"{text} {START_IT}" if is_down else text)
         return "%s is back on duty." % node
 
     def _scale(self, artifact: str, count: int, timeout: float = PATIENCE) -> None:

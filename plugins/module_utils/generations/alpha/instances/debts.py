@@ -58,6 +58,10 @@ class Debts:
         notes = [note for note in self._notes() if not note["hold"]]
         return {artifact: debt for note in notes for artifact, debt in note["restore"].items()}
 
+    def slices(self) -> set[str]:
+        """Find the slices that any drain has lowered."""
+        return {artifact for note in self._notes() for artifact in note["restore"]}
+
     def note(
         self,
         member: str,

@@ -88,6 +88,15 @@ def owner_of(session: Session) -> Owner:
     return session.owner
 
 
+def _remarks_on(extras: Mapping[str, Extra]) -> list[str]:
+    return [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+
+
+def _is_only_lost_on(member: str, routing: Routing) -> bool:
+    has_other_problems = routing.unread or routing.delivery.problems()
+    return {loss.member for loss in routing.lost()} == {member} and not has_other_problems
+
+
 class Owner:
     """Has the memory of its task. ``drained``: the members that it has drained by itself."""
 
@@ -142,12 +151,45 @@ class Owner:
             self._tables.note(extras)
         return extras
 
+    def singletons(self) -> set[str]:
+        """Find the slices of which people want one instance. They may have to run only once."""
+        targets = self.session.last.layout.targets
+        wanted = {**targets, **wanted_counts(self.extras())}
+        single = {artifact for artifact in targets if wanted[artifact] == 1}
+        return single - self.debts.slices() if single else single
+
+    def take_back(self, artifacts: Collection[str]) -> list[str]:
+        """Unload the extra instances of these slices where that is safe. Says which ones stay."""
+        counts = {a: extra.wanted for a, extra in self.extras().items() if a in artifacts}
+        if not counts:
+            return []
+        with best_effort(self.session, f"remove the extra instances of {names(counts)}"):
+            self._follow(lambda planner: planner.unloading(counts))
+            self._update_note()
+        return _remarks_on({a: extra for a, extra in self.extras().items() if a in counts})
+
+    def _update_note(self) -> None:
+        """Forget the extra instances that have gone, also in the blueprints."""
+        if NOTE in self._tables.overrides:
+            self._tables.note(self.extras())
+            self.align_lowered_counts()
+
     def member_to_restart(self) -> str:
         """Name a member after whose restart extra instances can go. Empty if there is none."""
         counts = wanted_counts(self.extras())
         return self._planner().member_to_restart(counts) if counts else ""
 
     # --- before instances unload
+
+    @property
+    def routing(self) -> Routing:
+        """How requests and messages reach the slices at the last look."""
+        return self._tables.routing
+
+    def exposed_by_unloads(self, counts: Mapping[str, int]) -> set[str]:
+        """Find the slices that could lose routes if one of these counts fell now."""
+        planner = self._planner()
+        return set().union(*map(planner.exposed_by_unload, planner.above(counts)))
 
     def can_lower_together(self, artifacts: Collection[str]) -> bool:
         return self._planner().can_lower_together(artifacts)
@@ -218,10 +260,8 @@ class Owner:
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
         self.session.observe()
-        planner = self._planner()
-        above = planner.above(counts)
-        self._announce_gap(set().union(*map(planner.exposed_by_unload, above)))
-        for artifact in above:
+        self._announce_gap(self.exposed_by_unloads(counts))
+        for artifact in self._planner().above(counts):
             self.moves.lower(artifact, counts[artifact])
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
@@ -349,6 +389,13 @@ class Owner:
             f" {time_of_day(time.time())}, when the members could forget these routes."
         )
 
+    def _warn_if_singleton(self, artifact: str) -> None:
+        if artifact in self.singletons().difference(self.extras()):
+            self._warn(
+                f"{short(artifact)} should have one instance, and got a second one at"
+                f" {time_of_day(time.time())} to keep its routes."
+            )
+
     def _warn(self, sentence: str) -> None:
         """Keep a sentence for the task's result, and for the last lines of its run."""
         self._log.note_warning(sentence)
@@ -370,10 +417,11 @@ class Owner:
         """Repair lost routes, and wait for that. Only ``finish`` judges the outcome."""
         self._repair.complete(ignored)
 
-    def finish(self) -> list[str]:
+    def finish(self, dispensable: str = "") -> list[str]:
         """Remove extra instances, announce slices that are known on one host only, and judge.
 
         Returns remarks. Raises AetherError (``lost_routes``).
+        ``dispensable``: a drained member. Routes that only it lacks are a warning then.
         """
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
@@ -388,15 +436,14 @@ class Owner:
             planner = self._lower_risk(planner)
             self.unload_surplus()  # those moves can leave a stale entry, too
         extras = self.extras()
-        if NOTE in self._tables.overrides:
-            self._tables.note(extras)
-            self.align_lowered_counts()
-        if planner.routing.problems():
+        self._update_note()
+        if _is_only_lost_on(dispensable, planner.routing):
+            problems = " ".join(planner.routing.problems())
+            self._warn(f"{problems} Send it no requests until it is back on duty.")
+        elif planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
             check_routes(self.session)
-        remarks = list(self._warnings)
-        if extras:
-            remarks += [*describe(extras), "rolling_restart removes extra instances."]
+        remarks = [*self._warnings, *_remarks_on(extras)]
         lacking = planner.lacking() if self._has_moved else ()
         if lacking:
             remarks.append(f"Warning: an instance of {names(lacking)} is missing. Run status.")
@@ -497,6 +544,7 @@ class Owner:
             self._unload(move.subject)
         else:
             self.session.say(f"Starting an extra instance to keep {short(move.subject)} reachable.")
+            self._warn_if_singleton(move.subject)
             self._repair.add([move.subject])
             waiting = [f"Waiting for the extra instance of {short(move.subject)} to start."]
             self.moves.until(

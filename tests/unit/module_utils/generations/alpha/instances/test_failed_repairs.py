@@ -18,8 +18,7 @@ pytestmark = pytest.mark.parametrize("error", [AetherError, EndpointTrouble])
 
 @pytest.fixture
 def drain(monkeypatch):
-    for name in ("owner_of", "align_blueprints"):
-        monkeypatch.setattr(eviction, name, MagicMock())
+    monkeypatch.setattr(eviction, "owner_of", MagicMock())
     return eviction.Eviction(MagicMock(), "n2", ["n1", "n2", "n3"], 0)
 
 
@@ -43,7 +42,7 @@ def test_after_a_failed_drain(drain, error):
 
 def test_before_the_leader_changes(drain, error):
     drain.moves.leaders_view.side_effect = error("timeout", "no answer")
-    eviction.align_blueprints.side_effect = error("timeout", "the write hangs")
+    drain.owner.align_blueprints.side_effect = error("timeout", "the write hangs")
     drain.before_leader_changes()
     assert printed(drain) == [
         "Could not wait for loaded instances before the leader changes: no answer",

@@ -6,12 +6,19 @@
 
 import re
 import time
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import (
     executor,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
+    v1,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains.drain import (  # noqa: E501
+    settle,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     applying,
@@ -72,6 +79,68 @@ def reject_blueprints(monkeypatch):
 def test_one_place_does_it(call, file):
     texts = {path.name: path.read_text(encoding="utf-8") for path in ALPHA.rglob("*.py")}
     assert [name for name, text in texts.items() for _call in re.findall(call, text)] == [file]
+
+
+def test_only_the_owners_folder_changes_counts_and_minimums_by_a_blueprint():
+    calls = r"(?<![.\w])(apply_again|set_minimums|(align|restore)_blueprints)\("
+    files = [path for path in ALPHA.rglob("*.py") if re.search(calls, path.read_text("utf-8"))]
+    assert {path.parent.name for path in files} == {"instances"}
+
+
+def test_a_member_is_spared_only_while_it_is_drained():
+    """A canary's step ends other drains in between, and may then have to drain its member."""
+    with routed_cluster(3, {"cart": 2}) as cluster, connect(cluster) as session:
+        leader = session.look().leader
+        own = owner.owner_of(session)
+
+        def receiver(count):
+            own.moves.scale(CART, count)
+            return session.actions[-1]["node"]
+
+        with own.asking_last(leader):
+            settle(session)
+            assert receiver(3) != leader
+        assert receiver(2) == leader
+
+
+def test_no_member_is_drained_for_routes_while_another_one_drains():
+    """A second drain would take the free members that the first one needs."""
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        forgotten = cluster.hosts("cart")[0]
+        idle = min(set(cluster.ids).difference(cluster.hosts("cart")))
+        for node in cluster.nodes.values():
+            node.routes.forget(forgotten)
+
+        def drained_for_routes():
+            with connect(cluster) as session:
+                session.look()
+                owner.owner_of(session).announce_instances_on([forgotten], seconds=60.0)
+                return [a["path"] for a in session.actions if "/node/drain/" in a["path"]]
+
+        with pytest.MonkeyPatch.context() as patches:
+            show_as_draining(patches, idle)
+            assert drained_for_routes() == []
+        assert drained_for_routes() == [f"/api/node/drain/{forgotten}"]
+
+
+def show_as_draining(patches, member):
+    read_view = v1.read_view
+
+    def with_drain(*asked):
+        view = read_view(*asked)
+        return replace(view, lifecycle={**view.lifecycle, member: "DRAINING"})
+
+    patches.setitem(vars(v1), "read_view", with_drain)
+
+
+def test_the_end_of_a_drain_keeps_a_count_that_has_risen_since():
+    with routed_cluster(5, {"cart": 3}, routed="") as cluster:
+        with connect(cluster) as session:
+            session.look()
+            owner.owner_of(session).debts.note("n2", {CART: 2})
+        cluster.scale("cart", 4)
+        run(drain, cluster, name="n2", state="active")
+        assert numbers(cluster)[0] == 4
 
 
 def test_a_step_gives_the_reason_of_a_rejected_blueprint_in_the_last_lines(tmp_path, monkeypatch):
