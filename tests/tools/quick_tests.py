@@ -16,7 +16,7 @@ import pytest
 
 TESTS = Path(__file__).resolve().parents[1]
 FOLDERS = (TESTS / "unit", TESTS / "released", TESTS / "gates")
-LONGER = {"every_core", "large", "lengthy", "processes", "slow"}
+LONGER = {"every_core", "large", "lengthy", "overrides", "processes", "slow"}
 
 
 def _has_quick_tests(path: Path) -> bool:

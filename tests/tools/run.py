@@ -117,6 +117,12 @@ PARTS = (
         settings=(RETRY_MARKED,),
     ),
     Part(
+        "overrides",
+        "only its own variable lifts a refusal of a playbook, or allows a loss",
+        f"tests/gates -m overrides -n {CLUSTERS} --dist=load",
+        settings=(RETRY_MARKED,),
+    ),
+    Part(
         "lengthy",
         "further unit tests, such as those of monitoring and of several slices",
         f"{UNIT} tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
