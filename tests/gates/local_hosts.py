@@ -39,7 +39,6 @@ from support.clusters.snapshots import snapshot
 from support.files.node_jars import node_jar
 
 HERE = Path(__file__).resolve().parent
-PORT_SPAN = 0
 TIME_FACTOR = 0.1
 CONFIGURATION = f"""\
 [defaults]

@@ -56,7 +56,7 @@ _RESERVED = _reserved_ports()
 _ONE_THREAD = threading.Lock()
 
 
-def free_ports(_span: int = 0) -> tuple[int, int]:
+def free_ports() -> tuple[int, int]:
     """Return a UDP port whose gossip port is free too, and a TCP port."""
     while True:
         with _ONE_THREAD:
