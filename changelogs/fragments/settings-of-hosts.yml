@@ -29,4 +29,6 @@ bugfixes:
     an undefined variable."
   - The refusal of a host without a suitable Java names a wrong ``aether_java``, and offers a package only
     where one would be installed and used.
+  - The printed command that cleans a host names the services of the cluster. It used to remove those with
+    the default names, which may belong to another cluster on that host.
   - The table of API roles says that ``aether_node`` needs only a VIEWER key.

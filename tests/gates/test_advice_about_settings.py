@@ -167,3 +167,19 @@ def test_a_wrong_path_of_java_is_named_instead_of_a_package(hosts):
     assert "aether_java is /opt/none/java" in refusal
     assert "aether_java_package" not in refusal
     assert hosts.run(SITE).started == ["n3"]
+
+
+@pytest.mark.slow
+def test_the_command_that_cleans_a_host_spares_the_node_of_another_cluster(hosts):
+    green_unit = UNIT.replace("aether", "aether-green")
+    left_over = hosts["n1"].read(UNIT).replace("/aether", "/aether-green").replace("n1", "n9")
+    hosts["n1"].write(green_unit, left_over)
+    hosts.variables["aether_instance"] = "green"
+    report = " ".join(hosts.run(STATUS).output.replace('"', "").replace(",\n", "\n").split())
+    command = re.search(r"ansible n1 -i INVENTORY --become -m (\S+) -a '(.*?)'", report)
+
+    # As a play: the program ansible lacks the callback that keeps modules in the host's folder.
+    assert hosts.run([{"hosts": "n1", "tasks": [{command[1]: command[2]}]}]).code == 0
+    assert hosts["n1"].read(green_unit) == ""
+    assert hosts["n1"].read(UNIT) != ""
+    assert hosts["n1"].invocation

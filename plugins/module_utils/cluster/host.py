@@ -51,6 +51,7 @@ class Host:
     is_compared: bool = False  # only root sees all that counts
     not_seen: str = ""  # why it is not compared
     installed_id: str = ""  # the member whose unit is there
+    own_names: Sequence[str] = ()  # as in host/installed/identity.py
     adoption: Data | None = None  # its node, if that was installed by hand
 
     wanted: WantedNode = field(default_factory=WantedNode)

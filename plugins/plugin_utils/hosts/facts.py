@@ -18,7 +18,14 @@ from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.operations.members.steps import UPGRADES
-from ..inventory.cluster import Inventory, cluster_name, member_of, members_of, wrong_members
+from ..inventory.cluster import (
+    Inventory,
+    cluster_name,
+    member_of,
+    members_of,
+    variable_of,
+    wrong_members,
+)
 from ..inventory.download_url import shown
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
@@ -85,6 +92,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             seen=seen if "active" in seen else {},
             wanted_release=(installed or checksum)[:12].lower(),
             installed_id=generations.installed_id(seen),
+            own_names=_own_names(variables),
             wanted_jar=named,
             wanted_generation=named.get("generation", ""),
             installed=bool(installed),
@@ -109,6 +117,16 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         elif check and not errors and not any(look.get("active") for look in looks):
             member["lockout"] = lockout(inventory, variables, starts)  # no member can be asked
     return found + [{**member, "retired": True} for member in retired]
+
+
+def _own_names(variables: HostVariables) -> list[str]:
+    """List the options that aether_uninstall needs to find this cluster's services on the host."""
+    names = []
+    for option in ("service", "keeper_service_name", "state_dir"):
+        name = variable_of(option)
+        if not variables.wrong(name) and value_of(name, variables) != value_of(name, {}):
+            names.append(f"{option}={value_of(name, variables)}")
+    return names
 
 
 def _for_later_steps(variables: HostVariables) -> Data:
@@ -182,6 +200,7 @@ def for_status(inventory: Inventory) -> list[Data]:
         if "digests" not in seen:
             continue
         member["installed_id"] = generations.installed_id(seen)
+        member["own_names"] = _own_names(variables)
         try:
             jar = jar_of(variables)
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
@@ -243,6 +262,7 @@ def preflight_entry(
         "in_play": in_play,
         "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
         "wants": wants,
+        "own_names": _own_names(variables),
         "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
         "jar": jar,
         "facts": generations.with_names(look, looks) if "clock" in look else None,

@@ -34,8 +34,9 @@
       vars:
         aether__of_command: >-
           aether_java is {{ aether_java }}. Set it to the path of a suitable Java, or remove it, so that the playbook looks for one.
+        aether__other_package: Set aether_java_package to a package that the host can install
         aether__of_package: >-
-          {{ 'Set aether_java_package to a package that the host can install' if aether_java_install | bool else 'Set aether_java_install to true' }}.
+          {{ aether__other_package if aether_java_install | bool else 'Set aether_java_install to true' }}.
           Or install Java yourself, and set aether_java to its path.
 
 - name: Create the group {{ aether_user_group }}

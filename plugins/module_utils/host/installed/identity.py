@@ -9,14 +9,13 @@ Each sentence names the harmless remedy first, and none advises to remove a memb
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 from .belonging import names_one_of
 
-CLEAN = (
-    "ansible {} -i INVENTORY --become -m pragmatica.aether.aether_uninstall -a parts=keeper,node"
-)
+CLEAN = "ansible {} -i INVENTORY --become -m pragmatica.aether.aether_uninstall -a {}"
 
 
 @dataclass(frozen=True)
@@ -30,10 +29,17 @@ class Identity:
     peers: Sequence[str] = ()
     is_active: bool = False
     boot_id: str = ""  # equal if two names lead to one machine; a clone has its own
+    own_names: Sequence[str] = ()  # OPTION=VALUE for each service or folder without its usual name
 
     @property
     def differs(self) -> bool:
         return self.installed not in ("", self.wanted)
+
+    @property
+    def clean_command(self) -> str:
+        """Without the names, the module would remove the node of another cluster on the host."""
+        arguments = " ".join(["parts=keeper,node", *self.own_names])
+        return CLEAN.format(self.host, shlex.quote(arguments))
 
 
 def explain(own: Identity, everyone: Sequence[Identity]) -> str:
@@ -66,7 +72,7 @@ def _of_a_members_id(own: Identity, original: Identity) -> str:
     if is_there and (original.is_active or not own.is_active):
         return (
             f"{own.host} is a copy of {original.host}, which has the member {original.wanted} and"
-            f" needs no change. Clean the copy, and try again: {CLEAN.format(own.host)}"
+            f" needs no change. Clean the copy, and try again: {own.clean_command}"
         )
     return (
         f"The inventory expects {own.installed} on {original.host}, where it was not found running."
@@ -78,4 +84,4 @@ def _of_a_members_id(own: Identity, original: Identity) -> str:
 def _if_left_over(own: Identity) -> str:
     if own.is_active:
         return ""
-    return f" If {own.installed} has left its cluster, clean the host: {CLEAN.format(own.host)}"
+    return f" If {own.installed} has left its cluster, clean the host: {own.clean_command}"

@@ -15,6 +15,7 @@ Pure functions. They get one dict ("entry") for each host, from plugin_utils/hos
 * ``jar``: ``problem`` (why it cannot be used), ``size`` in bytes, and ``release``: which Aether it
   is, as plain data, if it shows that. ``remark``: a problem that stops no growth.
 * ``key_warning``: about the API key of the playbooks. It may be missing.
+* ``own_names``: as in identity.py. It may be missing.
 """
 
 from __future__ import annotations
@@ -155,6 +156,7 @@ def _identity(entry: Entry) -> Identity:
         peers=facts.get("peers", ()),
         is_active=facts.get("active", False),
         boot_id=facts.get("boot_id", ""),
+        own_names=entry.get("own_names", ()),
     )
 
 

@@ -42,6 +42,7 @@ def identity_of(host: Host) -> Identity:
         peers=state.peers,
         is_active=state.active,
         boot_id=state.boot_id,
+        own_names=host.own_names,
     )
 
 
