@@ -209,7 +209,7 @@ def test_without_room_no_member_stops_unless_that_is_allowed(five):
 def test_the_counts_that_a_refused_removal_names_let_it_begin(five):
     names = ("cart", "mail", "news", "pay", "stock", "tax")
     plays = five(names=names, instances=5, unloads="cart=n1 mail=n2 news=n3 pay=n4 stock=n5")
-    with pytest.raises(AetherError, match=r"scale_slices.*: cart, .* 5 -> 2\. "):
+    with pytest.raises(AetherError, match=r"scale_slices.*: 6 slices 5 -> 2\. "):
         plays.run(REMOVE)
     plays.counts = {"slice_instances": "2"}
     for _restart in range(12):  # as scale_slices.yml does with aether_graceful
