@@ -134,3 +134,14 @@ def test_a_drain_that_times_out_takes_the_second_instance_back(applications, mon
 def test_the_last_lines_of_a_playbook_name_a_doubled_singleton(applications):
     plays = applications({"cart": 3, "ledger": 1})
     assert "ledger should have one instance, and got a second one at" in plays.change("restart")
+
+
+@pytest.mark.slow
+def test_the_advised_restart_also_helps_while_a_member_is_down(applications):
+    plays = applications({"cart": 5, "posts": 5}, 5)
+    plays.cluster.stop("n5")
+    plays.cluster.wait(lambda: "n5" not in plays.cluster.hosts("cart"), "the entries of n5 to go")
+    plays.forget("n1", "n2", "n3")
+    assert "rolling_restart" in plays.refusal("n2", allow=["unhealthy", "unsettled"])
+    plays.change("restart")
+    assert "n2 is drained." in plays.drain(name="n2", make_room=True)
