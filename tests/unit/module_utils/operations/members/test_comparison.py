@@ -432,9 +432,10 @@ def test_jars_in_the_previous_data_folder_are_not_said_to_be_nowhere(shop):
 
 
 @pytest.mark.parametrize(
-    ("lowered_to", "hold", "is_named"), [(3, False, True), (3, True, False), (2, False, False)]
+    ("lowered_to", "hold", "is_named"), [(3, False, True), (3, True, True), (2, False, False)]
 )
 def test_status_names_counts_that_a_drain_has_left(shop, monkeypatch, lowered_to, hold, is_named):
+    """n1 is on duty, so a drain that the user has held is over, too."""
     note = {
         "node": "n1",
         "endpoints": [],
