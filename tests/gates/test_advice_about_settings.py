@@ -62,6 +62,14 @@ def test_such_a_heap_is_refused_in_other_runs(hosts, command):
 
 
 @pytest.mark.slow
+def test_a_play_whose_own_tasks_may_resize_the_host_is_not_refused(hosts):
+    hosts.host_variables["n3"]["aether_heap"] = HUGE
+    resize = [{"name": "Resize the host", "debug": {}}]
+    run = hosts.run([play("aether_install", "aether_roll", pre_tasks=resize)])
+    assert (run.code, run.started) == (0, ["n3"])
+
+
+@pytest.mark.slow
 def test_a_member_that_is_down_does_not_get_such_a_heap(hosts):
     hosts.lose("n3")
     hosts.variables["aether_heap"] = HUGE

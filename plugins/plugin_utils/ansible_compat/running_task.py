@@ -109,6 +109,15 @@ class RunningTask:
                 calls[id(task)] = (included, task)
         return list(calls.values())
 
+    @cached_property
+    def has_other_tasks(self) -> bool:
+        """Whether the play has tasks besides the collection's roles."""
+        return any(
+            not (task.implicit or any(map(_is_ours, (*(task.get_dep_chain() or ()), task._role))))
+            and not str(getattr(task, "_role_name", "")).startswith(f"{COLLECTION}.")
+            for task in _tasks_in(self.play.compile())
+        )
+
     @property
     def loop_variables(self) -> dict[str, Any]:
         """Those of the current item. Newer cores have them in a copy of the task's variables."""

@@ -18,6 +18,7 @@ from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.operations.members.steps import UPGRADES
+from ..ansible_compat.running_task import running_task
 from ..inventory.cluster import (
     Inventory,
     cluster_name,
@@ -72,6 +73,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
     to_be = Membership(names, former_size(looks), leaving)
     of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
     chosen = HostResults(inventory.here).hosts_to_plan
+    running = running_task()
     needs_jar = is_needed(inventory.variable("aether_change"), looks)
     for member in found:
         variables = inventory.variables_of(member["host"])
@@ -107,6 +109,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         )
         if check and not errors:
             member.update(_for_later_steps(variables))
+            member["runs_tasks_first"] |= bool(chosen and running and running.has_other_tasks)
         if HostResults(inventory.here).is_rolling_reboot and results.maintenance:
             member["maintenance"] = maintenance_in_words(results.maintenance)
         if check and not errors and "digests" in seen:
@@ -196,7 +199,8 @@ def for_status(inventory: Inventory) -> list[Data]:
     for member in found:
         variables = inventory.variables_of(member["host"])
         seen = HostResults(variables).inspection
-        member.update(seen={}, not_seen=seen.get("not_seen", ""), in_play=True, retired=False)
+        not_seen = "ssh has timed out" if seen.get("timedout") else seen.get("not_seen", "")
+        member.update(seen={}, not_seen=not_seen, in_play=True, retired=False)
         if "digests" not in seen:
             continue
         member["installed_id"] = generations.installed_id(seen)
