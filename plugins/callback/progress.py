@@ -196,7 +196,9 @@ class CallbackModule(Default):
     def _fail(self, result: Any, how: str, why: list[str] | None = None) -> None:
         self._ignored = None
         task, host, said = parts_of(result)
-        self._show("%s %s at '%s':" % (host.get_name(), how, name_of(task)), C.COLOR_ERROR)
+        # Ansible's label also names the host of a delegated task, which is the unreachable one.
+        name = self.host_label(result) if said.get("unreachable") else host.get_name()
+        self._show("%s %s at '%s':" % (name, how, name_of(task)), C.COLOR_ERROR)
         self._show(why or reason(said), C.COLOR_ERROR)
 
     def _handle_exception(self, result: Any, use_stderr: bool = False) -> None:

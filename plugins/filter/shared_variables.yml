@@ -7,7 +7,8 @@ DOCUMENTATION:
   version_added: 0.7.0
   short_description: Part of replace_node - the variables that a host has lost by leaving the cluster's group
   description:
-    - Those that have one value on all hosts of the cluster. Facts and connection variables are left out.
+    - Those that have one value on all hosts of the cluster, including the settings of the connection.
+      Facts and addresses are left out.
   positional: hosts, old_host
   options:
     _input:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -16,6 +16,9 @@ from ...module_utils.host.installed.belonging import names_one_of
 from ..ansible_compat.variables import Rendered, loader_of, raw_variables
 from ..inventory.cluster import Inventory, members
 from ..run_state import PRIVATE
+
+# Members may share one, behind a gateway. It would lead to another host.
+ADDRESSES = ("ansible_host", "ansible_ssh_host")
 
 
 def wrong_old_host(
@@ -48,10 +51,17 @@ def shared_variables(hostvars: Any, hosts: Sequence[str], old_host: str) -> list
     """Name the variables that ``old_host`` lacks, and that have one value on all ``hosts``."""
     of_hosts = [raw_variables(hostvars, host) for host in hosts]
     names = set(of_hosts[0]).intersection(*of_hosts)
-    names -= {*raw_variables(hostvars, old_host), *of_hosts[0].get("ansible_facts", ())}
-    own_names = [name for name in sorted(names) if not name.startswith(("ansible_", PRIVATE))]
+    facts = of_hosts[0].get("ansible_facts", ())
+    names -= {*raw_variables(hostvars, old_host), *facts, *(f"ansible_{name}" for name in facts)}
+    names -= _other_spellings(raw_variables(hostvars, old_host)).union(ADDRESSES)
+    own_names = [name for name in sorted(names) if not name.startswith(PRIVATE)]
     rendered = [Rendered({**raw, "hostvars": hostvars}, loader_of(hostvars)) for raw in of_hosts]
     return [name for name in own_names if name.isidentifier() and _is_shared(name, rendered)]
+
+
+def _other_spellings(names: Iterable[str]) -> set[str]:
+    """Name what would win over a host's own setting, as ansible_ssh_user does over ansible_user."""
+    return {name.replace("ansible_", "ansible_ssh_", 1) for name in names}
 
 
 def _is_shared(name: str, of_hosts: Sequence[Rendered]) -> bool:

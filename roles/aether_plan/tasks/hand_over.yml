@@ -15,7 +15,6 @@
   ansible.builtin.add_host:
     name: "{{ aether_old_host }}"
     groups: aether__replaced
-    aether_node_id: "{{ aether_replace }}"
     aether__planned_on: "{{ inventory_hostname }}"
     aether__present_hosts: "{{ groups[aether__group] | reject('in', aether__host_plan.new_hosts) | list + [aether_old_host] }}"
   changed_when: false

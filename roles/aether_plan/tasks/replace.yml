@@ -8,12 +8,14 @@
   ansible.builtin.assert:
     that: aether_old_host in groups['all'] | difference(groups[aether__group])
     fail_msg: >-
-      No changes were made. Use -e aether_old_host=NAME with a host outside of {{ aether__group }}, or
-      -e aether_confirm_dead={{ aether_replace }} if it is gone for good. [no_old_host]
+      No changes were made. The inventory has no host {{ aether_old_host }} outside of {{ aether__group }}.
+      Add the old host to another group, such as ungrouped, and name it with -e aether_old_host=NAME. If it is
+      gone for good, use -e aether_confirm_dead={{ aether_replace }} instead. [no_old_host]
     quiet: true
   run_once: true
 
-# It has left the group, but its node still runs with the group's ports, TLS and folders.
+# It has left the group, but its node still runs with the group's ports, TLS and folders,
+# and its host needs the group's ssh settings.
 - name: Give the old host the variables of the cluster
   ansible.builtin.set_fact:
     "{{ item }}": "{{ lookup('ansible.builtin.vars', item) }}"  # noqa: var-naming[no-jinja]
@@ -53,6 +55,13 @@
   vars:
     aether__replacement: ["{{ aether__group }}", "{{ aether_old_host }}", "{{ aether_replace }}", "{{ aether__old }}"]
     aether__problem: "{{ hostvars | pragmatica.aether.wrong_old_host(groups, *aether__replacement) }}"
+  run_once: true
+
+- name: Give the old host the id of its node
+  ansible.builtin.set_fact:
+    aether_node_id: "{{ aether_replace }}"
+  delegate_to: "{{ aether_old_host }}"
+  delegate_facts: true
   run_once: true
 
 # Afterwards the cluster has one member less until the new one runs.
