@@ -413,7 +413,7 @@ def test_a_dead_member_is_replaced_under_its_id(lab):
             result = lab.play("replace_node", WITHOUT, ok=False, **old)
             assert "The node on n3 belongs to another cluster." in result.text and result.changed == 0 and lab.runs("n3"), result.tail()
     result = lab.play("replace_node", WITHOUT, ok=False, ids=SAME, **dead)
-    assert "n3 is still connected to the members" in result.text and not lab.runs("n4") and lab.runs("n3"), result.tail()
+    assert "n3 still runs on its previous host" in result.text and not lab.runs("n4") and lab.runs("n3"), result.tail()
     result = lab.play("replace_node", WITHOUT, ok=False, ids=SAME, others=["n3"], given=dict(aether_replace="n3", aether_old_host="n33"))
     assert "No changes were made" in result.text and "aether_old_host=NAME" in result.text and lab.runs("n3"), result.tail()
     lab.pool.kill("n3")

@@ -62,7 +62,8 @@ class Look:
     ``retired``: removed members that stay in every peer list, and so still count for the majority
     (docs/product.md 2). ``baseline``: ids of the members that were in sync when the operation
     began. ``without``: check that the cluster survives losing these. ``moved``: members that a peer
-    list has at a former address, as only the hosts show.
+    list has at a former address, as only the hosts show. ``empty_hosts``: members whose hosts
+    answer, and have no node.
 
     ``presumes``: take the word of the others that the members of ``absent_running`` run. That is
     for reports only, because a node that has died stays connected for a while (docs/product.md 2).
@@ -75,6 +76,7 @@ class Look:
     baseline: Sequence[str] = ()
     without: Sequence[str] = ()
     moved: Sequence[str] = ()
+    empty_hosts: Sequence[str] = ()
     presumes: bool = False
 
     @property

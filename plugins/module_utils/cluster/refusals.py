@@ -7,15 +7,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from ..basics.findings import Finding
 from .look import Look
-from .plan import Step
+from .plan import Step, Want
 from .quorum import majority
 from .situation import Situation
 
 SMALLEST, MOST = 3, 15
 FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
+# Ends a refusal whose remedy depends on the state of the members. A plan puts that remedy in its
+# place (operations/members/refusal_advice.py).
+ASK_STATUS = "Run status, which prints the command that helps."
+STILL_CONNECTED = (
+    "%s is still connected to the members: it runs, or died less than half a minute ago."
+)
 
 REFUSALS = {
     # What the operator wants
@@ -23,26 +30,20 @@ REFUSALS = {
         "%s is not in aether_nodes, and is no member of the cluster. Check the id: status shows the"
         " members. A member that was removed already needs no second removal."
     ),
-    "no_name": "Name the member: -e aether_remove=ID, or -e aether_replace=ID.",
+    "no_name": "Name the %s.",
     "not_fenced": (
-        "Two nodes with one id must never run, so the old node has to stay stopped. If its host"
-        " still exists, name it with -e aether_old_host=NAME, and the playbook disables its"
-        " service. If the host is gone for good, add -e aether_confirm_dead=ID."
+        "Two nodes with one id must never run, so the replacement of %s needs aether_old_host or"
+        f" aether_confirm_dead. {ASK_STATUS}"
     ),
     "all": "This would remove every member. To give up a cluster, stop its services.",
     "grow": (
-        "%s is in the inventory and not in the peer lists of the running members. To add it, run"
-        " add_node. If it was removed, take it out of the inventory. If its removal was"
-        " interrupted, run remove_node again."
+        f"%s is in the inventory and not in the peer lists of the running members. {ASK_STATUS}"
     ),
     "has_majority": "The cluster has its majority. To restart all nodes, use full_restart.",
     # Nodes that must not run
     "not_in_inventory": (
         "The inventory lacks %s, which the members' peer lists name and no member is connected to."
-        " If a host can come back, put it back into aether_nodes. If it is gone for good, run"
-        " status, which prints the command that fits: replace_node, for a new host with the old id"
-        " as its aether_node_id, or remove_node with -e aether_remove_dead=true. full_restart and"
-        " recover leave out the members that aether_confirm_dead names."
+        f" {ASK_STATUS}"
     ),
     "connected_stranger": (
         "%s is connected to the members and not in aether_nodes. Add it, or stop its service. A"
@@ -55,8 +56,9 @@ REFUSALS = {
         "\nsystemctl disable --now aether-keeper aether"
     ),
     "still_alive": (
-        "%s is still connected to the members: it runs, or died less than half a minute ago."
-        " Stop its service for good, and run the playbook again."
+        f"{STILL_CONNECTED} Do not stop it, because the majority may need it. Check its address in"
+        " the inventory, and that ssh reaches its host. Leave out aether_remove_dead and"
+        " aether_confirm_dead, and run the playbook again."
     ),
     # The size of the peer lists
     "too_many": (
@@ -64,13 +66,13 @@ REFUSALS = {
         " Use bigger nodes, or set aether_allow_large=true."
     ),
     "even": (
-        "The cluster would have an even number of members, which survives no more failures than"
-        " one member less: 4 can lose one, as 3 can. Use an odd number, or set"
+        "The cluster would have an even number of members (%s), which survives no more failures"
+        " than one member less: 4 can lose one, as 3 can. To accept that, set"
         " aether_allow_even=true."
     ),
     "small": (
-        "The cluster would have fewer than 3 members, and so would survive no failure. To accept"
-        " that, set aether_allow_small=true."
+        "The cluster would have fewer than 3 members (%s), and so would survive no failure. To"
+        " accept that, set aether_allow_small=true."
     ),
     "cannot_form": "Too few nodes of the peer lists would run to form a cluster.",
     "no_margin_kept": (
@@ -80,11 +82,12 @@ REFUSALS = {
     # Hosts
     "dead": (
         "%s does not run, and its host is unreachable. The node could return with its old peer"
-        " list. Fix the host. If it is gone for good, set aether_remove_dead=true."
+        " list. If the host can come back, start it. If it is gone for good, add"
+        " -e aether_remove_dead=true."
     ),
     "unreachable": (
-        "%s is unreachable. Fix its host and run the playbook again. If a member's host is gone for"
-        " good, use replace_node."
+        "%s is unreachable. Fix its host, or correct its address in the inventory, and run the"
+        " playbook again."
     ),
     "left_out": "--limit leaves out %s, which this change needs. Run the playbook without --limit.",
     "silent": (
@@ -114,8 +117,7 @@ REFUSALS = {
     "no_cluster": "No node of the inventory answers. Start the cluster with site.",
     "no_majority": (
         "The cluster has no healthy majority. %s If a member was lost just now, a new leader"
-        " needs half a minute. Otherwise fix the hosts that are down and run site. If they"
-        " are gone for good, run recover."
+        f" needs half a minute. {ASK_STATUS}"
     ),
     "only_copy": (
         "Some of the cluster's state is only on %s, and a restart could lose it for good. Save it"
@@ -126,11 +128,7 @@ REFUSALS = {
         "No order of restarts is safe for this change. full_restart can make it, but stops"
         " every slice."
     ),
-    "no_margin": (
-        "The majority needs every member in sync, so none can restart. Start the others with"
-        " site. To replace a dead member, set the new host's aether_node_id to the old id, and run"
-        " replace_node."
-    ),
+    "no_margin": f"The majority needs every member in sync, so none can restart. {ASK_STATUS}",
     "out_of_sync": (
         "%s is out of sync, and a node that starts could take its state. Run the playbook again."
     ),
@@ -166,6 +164,30 @@ KEPT_IN_LISTS = (
     " aether_nodes, or leave that option out."
 )
 # What overrides a refusal.
+LEFT_OUT_OF_RESTART = (
+    "The inventory lacks %s, which the members' peer lists name and no member is connected to. If a"
+    " host can come back, put it back into aether_nodes. If it is gone for good, add"
+    " -e aether_confirm_dead=%s."
+)
+OUTLIVES_RESTART = (
+    f"{STILL_CONNECTED} It must not run beside the new cluster. If ssh reaches its host, keep that"
+    " in aether_nodes, and leave out aether_remove_dead and aether_confirm_dead. Otherwise stop its"
+    " service for good. Then run the playbook again."
+)
+PUT_BACK = (
+    "Do not stop it, because the majority may need it. Put %s back into aether_nodes, also for a"
+    " removal. Leave out aether_remove_dead and aether_confirm_dead, and run the playbook again."
+)
+NO_NEW_HOST = (
+    "%s runs on the host that the inventory names for it. To replace that host, first give %s a new"
+    " host: put its address into the inventory, and run the playbook again."
+)
+HOST_IS_DOWN = f"%s is unreachable. {ASK_STATUS}"
+ALONE = "The cluster would have one member (%s), and a single node never becomes active."
+NAMES = {
+    "remove": "members to remove: -e aether_remove=ID",
+    "replace": "member to replace: -e aether_replace=ID",
+}
 OPTIONS = {
     "not_fenced": "aether_confirm_dead",
     "too_many": "aether_allow_large",
@@ -229,12 +251,21 @@ def _unknown_names(cluster: Situation) -> list[str]:
 def wrong_names(cluster: Situation) -> list[Finding]:
     want, replaces = cluster.want, cluster.want.change == "replace"
     is_named = bool(want.replace if replaces else want.remove or want.change != "remove")
-    return found(
+    refusals = found(
         no_member=_unknown_names(cluster),
-        no_name=not is_named,
-        not_fenced=replaces and is_named and want.replace not in want.gone,
+        no_name="" if is_named else NAMES[want.change],
         all=not cluster.staying,
     )
+    if replaces and is_named and want.replace not in want.gone:
+        refusals += _not_fenced(cluster)
+    return refusals
+
+
+def _not_fenced(cluster: Situation) -> list[Finding]:
+    node = cluster.want.replace
+    if node in cluster.lists:
+        return [Finding("not_fenced", NO_NEW_HOST % (node, node))]
+    return found(not_fenced=node)
 
 
 def wrong_nodes(
@@ -255,9 +286,31 @@ def wrong_nodes(
     reported = _one_for_the_key([r for r in cluster.look.reasons if r.code in codes])
     return [
         *reported,
-        *not_in_inventory(cluster.look, unknown),
-        *found(connected_stranger=sorted(strangers), still_alive=sorted(alive)),
+        *_of_unknown(cluster, unknown),
+        *found(connected_stranger=sorted(strangers)),
+        *_of_alive(cluster, alive),
     ]
+
+
+def _of_unknown(cluster: Situation, nodes: Collection[str]) -> list[Finding]:
+    """Refuse because of members that the inventory lacks. A full restart can leave them out."""
+    is_dead = bool(nodes) and set(nodes).isdisjoint(cluster.look.absent_running)
+    if is_dead and cluster.want.change == "full_restart":
+        names = sorted(nodes)
+        sentence = LEFT_OUT_OF_RESTART % (", ".join(names), ",".join(names))
+        return [Finding("not_in_inventory", sentence)]
+    return not_in_inventory(cluster.look, nodes)
+
+
+def _of_alive(cluster: Situation, nodes: Collection[str]) -> list[Finding]:
+    """Refuse because of nodes that were declared dead. Only a full restart can spare them."""
+    names = ", ".join(sorted(nodes))
+    if nodes and cluster.want.change == "full_restart":
+        return [Finding("still_alive", OUTLIVES_RESTART % names)]
+    if lacking := sorted(set(nodes).difference(cluster.look.listed)):
+        sentence = f"{STILL_CONNECTED % names} {PUT_BACK % ', '.join(lacking)}"
+        return [Finding("still_alive", sentence)]
+    return found(still_alive=names)
 
 
 def _one_for_the_key(findings: Sequence[Finding]) -> list[Finding]:
@@ -270,27 +323,79 @@ def _one_for_the_key(findings: Sequence[Finding]) -> list[Finding]:
 
 def wrong_size(cluster: Situation) -> list[Finding]:
     """Refusals because of the size of the peer lists. Retired members count, but never run."""
+    return [*impossible_size(cluster), *unwise_size(cluster)]
+
+
+def impossible_size(cluster: Situation) -> list[Finding]:
+    """Refusals of a size for which no order of steps is looked for."""
     want, size, left = cluster.want, len(cluster.peers), len(cluster.staying)
     is_new, margin = want.change == "full_restart", left - majority(size)
+    if left == 1 and (want.remove or is_new) and not cluster.look.absent_running:
+        alone = ALONE % with_removed(cluster.staying, want)
+        return [Finding("small", f"{alone} {_way_to_a_good_size(cluster)}")]
     return found(
         too_many=size > MOST and not want.allow_large,
-        even=size % 2 == 0 and not (want.allow_even or want.keep_lists),
-        small=left < SMALLEST and bool(want.remove or is_new) and not want.allow_small,
         cannot_form=is_new and margin < 0,
         no_margin_kept=not is_new and left < size and margin <= 0,
     )
+
+
+def unwise_size(cluster: Situation) -> list[Finding]:
+    """Refusals of a size that an option allows. The last one says how to do without it."""
+    want, size, left = cluster.want, len(cluster.peers), len(cluster.staying)
+    is_even = size % 2 == 0 and not (want.allow_even or want.keep_lists)
+    may_shrink = bool(want.remove) or want.change == "full_restart"
+    is_small = 1 < left < SMALLEST and may_shrink and not want.allow_small
+    refusals = found(
+        even=with_removed(cluster.peers, want) if is_even else "",
+        small=with_removed(cluster.staying, want) if is_small else "",
+    )
+    if refusals:
+        sentence = f"{refusals[-1].sentence} {_way_to_a_good_size(cluster)}"
+        refusals[-1] = replace(refusals[-1], sentence=sentence)
+    return refusals
+
+
+def with_removed(members: Sequence[str], want: Want) -> str:
+    """Name the members that a change would leave, and those that it removes."""
+    without = f", without {', '.join(want.remove)}" if want.remove else ""
+    return ", ".join(members) + without
+
+
+def _way_to_a_good_size(cluster: Situation) -> str:
+    want, look = cluster.want, cluster.look
+    members = frozenset[str]().union(*cluster.lists.values()).difference(look.retired)
+    lacks_members = not members <= cluster.lists.keys()
+    if want.remove and len(cluster.staying) > SMALLEST:
+        return "Remove one member more, or one less."
+    if lacks_members and want.change != "full_restart":
+        return ASK_STATUS
+    if want.remove and want.change != "full_restart":
+        return "Keep at least three members. The playbook replace_node gives one another host."
+    if len(cluster.staying) == 1:
+        return "Add two more hosts to aether_nodes."
+    return "Add one more host to aether_nodes."
 
 
 def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
     """Refusals because of steps on hosts that are unreachable, or not in the play."""
     want, changed = cluster.want, {step.node for step in steps}
     lost = [i for i in want.unreachable if i in changed and i not in want.limited]
+    members = frozenset[str]().union(*cluster.lists.values())
     dead = [i for i in lost if i in want.remove and i not in cluster.lists]
-    return found(
-        dead=dead,
-        unreachable=[i for i in lost if i not in dead],
-        left_out=[i for i in want.limited if i in changed],
-    )
+    down = [i for i in lost if i in members and i not in (*dead, *cluster.lists)]
+    return [
+        *found(dead=dead, unreachable=[i for i in lost if i not in (*dead, *down)]),
+        *([Finding("unreachable", HOST_IS_DOWN % ", ".join(down))] if down else []),
+        *found(left_out=[i for i in want.limited if i in changed]),
+    ]
+
+
+def error_at_the_end(cluster: Situation) -> list[str]:
+    """Warn that the run fails at its last check, because a member stays down."""
+    stays_down = set(cluster.left_out).difference(cluster.want.limited)
+    warning = f"So the playbook ends with an error, after its other work. {ASK_STATUS}"
+    return [warning] if stays_down else []
 
 
 def unsafe_to_write(look: Look, allow_starting: bool = False) -> list[Finding]:

@@ -78,6 +78,7 @@ REMEDIES = {
     "not_in_inventory": BY_HAND,
     "not_removed": Remedy("remove_node -e aether_remove={nodes} -e aether_remove_dead=true"),
     "not_replaced": Remedy("replace_node -e aether_replace={node} -e aether_confirm_dead={nodes}"),
+    "still_alive": Remedy("replace_node -e aether_replace={node} -e aether_old_host={node}-old"),
     "no_majority": Remedy(SITE),
     "lost_hosts": Remedy("recover -e aether_remove={nodes} -e aether_remove_dead=true"),
     "lost_members": Remedy("recover -e aether_confirm_dead={nodes}"),

@@ -192,7 +192,9 @@ def _of_cluster(look: Look) -> Iterator[Finding]:
     elif look.is_majority_unconfirmed:
         yield _found("unconfirmed_majority", None, ", ".join(look.absent_running), blocks=BOTH)
     elif look.have < look.needed:
-        others = ", ".join(member.id for member in look.members.values() if not member.healthy)
+        unhealthy = [member.id for member in look.members.values() if not member.healthy]
+        absent = [f"{node} (not in the inventory)" for node in look.absent]
+        others = ", ".join([*unhealthy, *absent])
         yield _found("lost_majority", None, look.have, look.needed, others, blocks=BOTH)
     lost = frozenset(look.without)
     if lost and not look.survives(lost):

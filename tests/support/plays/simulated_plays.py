@@ -115,6 +115,9 @@ class Plays:
             options.update(remove=given["remove"].split(","), remove_dead="remove_dead" in given)
         if "replace" in given:
             options["replace"] = given["replace"]
+        if "old_host" in given:  # as aether_plan/tasks/fence.yml
+            self.cluster.stop(given["replace"])
+            options["confirmed_dead"] = [given["replace"]]
         if "confirm_dead" in given:
             options["confirmed_dead"] = given["confirm_dead"].split(",")
         with mock.patch.object(self, "validates", given.get("validate_certs") != "false"):

@@ -16,11 +16,13 @@ from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
 from ...operations.status.drains import mark_drained
 from ...operations.status.lost_members import (
+    ON_NEW_HOSTS,
     outdated_inventory,
     removal,
     replacement,
     replacement_of_unreachable,
     replacement_on_new_hosts,
+    start_of_unreachable,
 )
 from .order.changes import plan_changes
 from .order.ordering import members_of, short_lists
@@ -41,6 +43,7 @@ ABSENT = (
     " into aether_nodes and run site: then nothing is lost."
 )
 RECOVER = "If the majority is lost for good, recover what is left."
+ONLY_RECOVERY = "The others have no majority, so the cluster has to be recovered."
 NEW_HOSTS = (
     "The remaining hosts are too few or an even number, so first replace those of %s in the"
     " inventory with new ones, under %s."
@@ -105,8 +108,16 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     ]
     can_recover = len(down) < len(look.members) and all(play_for(entry.code) for entry in found)
     if can_recover and not look.quorate:  # else a new leader is elected within half a minute
-        recovery = _recovery(look, [node for node in down if node not in hosts_up])
-        return [recovery] if look.absent else [*found, recovery]  # site needs all in the inventory
+        unreachable = [node for node in down if node not in (*hosts_up, *look.empty_hosts)]
+        recovery = _recovery(look, unreachable)
+        if look.absent:  # site needs all in the inventory
+            return [recovery]
+        if down and set(down) <= {*look.moved}.intersection(look.empty_hosts):
+            return [ToFix("lost_for_good", f"{ON_NEW_HOSTS % ', '.join(down)} {ONLY_RECOVERY}")]
+        if hosts_up and unreachable:
+            others = [causes[node] for node in down if node not in unreachable]
+            return [*others, start_of_unreachable(unreachable, has_majority=False), recovery]
+        return [*found, recovery]
     return [_of_absent(look, to_add), *found] if look.absent else found
 
 
@@ -117,18 +128,26 @@ def _with_majority(
     if look.absent:
         return [_of_absent(look, new), *causes.values()]
     down = [i for i in look.ids if i in causes and causes[i].code == "down"]
-    hostless = [node for node in down if hosts_up and node not in hosts_up]
-    replaced = [node for node in hostless if node in look.moved]
+    without_node = [node for node in down if hosts_up and node not in hosts_up]
+    hostless = [node for node in without_node if node not in look.empty_hosts]
+    replaced = [node for node in without_node if node in look.moved and node not in hostless]
     has_odd_size = (len(look.ids) - len(new)) % 2 == 1
     if replaced:
         advice = replacement_on_new_hosts(replaced, new)
-    elif hostless and len(hostless) == len(new) and has_odd_size:
+    elif hostless and new and has_odd_size:
         replaced = hostless
         without_it = replace(look, ids=tuple(i for i in look.ids if i not in replaced))
-        advice = replacement_of_unreachable(replaced, new, not _takes_new_id(without_it))
-    else:
+        needs_old_ids = len(new) != len(replaced) or not _takes_new_id(without_it)
+        advice = replacement_of_unreachable(replaced, new, needs_old_ids)
+    elif new:  # add_node also starts the members that are down, and site would refuse
         sentence = NOT_ADDED if len(look.listed) % 2 else f"{NOT_ADDED} {ONE_MORE}"
-        return [*causes.values(), *of_nodes("not_added", new, sentence)]
+        others = [e._replace(code="not_added") if e.code == "down" else e for e in causes.values()]
+        return [*others, *of_nodes("not_added", new, sentence)]
+    elif hostless:
+        replaced = hostless
+        advice = start_of_unreachable(hostless, has_majority=True)
+    else:
+        return list(causes.values())
     return [advice, *(entry for node, entry in causes.items() if node not in replaced)]
 
 

@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from ...basics.findings import Finding
 from ...cluster.full_restart import AVOID_DOWNTIME, UNFINISHED
 from ...cluster.look import Look
 from ...cluster.model import LOCKED
@@ -22,13 +23,15 @@ from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import (
     FOREIGN,
     Refused,
+    error_at_the_end,
     refuse,
+    with_removed,
     wrong_hosts,
     wrong_names,
     wrong_nodes,
 )
 from ...cluster.situation import Situation
-from .ids import fresh_number, id_of, number_of
+from .ids import fresh_number, id_of, name_in, number_of
 from .node import Node
 from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
@@ -40,6 +43,10 @@ UNPROVEN = (
 USES_UP = (
     "The cluster probably takes only one replacement, which goes to %s. Any other member that is"
     " down, now or later, then needs full_restart, with a downtime, or a switchover."
+)
+NO_HOST = (
+    "The cluster cannot replace a member: the inventory has %d hosts for its %d seats. Add a host"
+    " for %s, and run the playbook again."
 )
 LOST = "What entities and streams hold is lost."
 DOWNTIME = "There is a downtime: every node stops, and with them every slice. " + LOST
@@ -95,6 +102,8 @@ class Planner:
         if self.has_majority and not self.changes_all():
             self.refuse_wrong_nodes()
             return self.one_by_one()
+        if self.look.absent_running:  # their majority is only unconfirmed
+            self.refuse_wrong_nodes()
         if not (self.has_majority or want.recover or self.is_unfinished or want.crosses):
             self.refuse_while_halting()
         if want.change not in FORMING:
@@ -145,7 +154,7 @@ class Planner:
     def anew(self) -> Plan:
         want, names = self.want, self.staying
         if len(names) not in Node.SIZES:
-            refuse([refusal("member_count", len(names))])
+            refuse([self.wrong_count()])
         is_whole = set(self.seats.seated) == set(names) and not self.seats.vacant
         is_done = want.phase == "formed" or bool(want.remove and not self.is_unfinished)
         if is_whole and is_done:
@@ -176,6 +185,15 @@ class Planner:
             restore=self.is_unfinished,
             anew=True,
         )
+
+    def wrong_count(self) -> Finding:
+        """Name the hosts, and the members that only the peer lists on them still have."""
+        names = with_removed(self.staying, self.want)
+        wrong = refusal("member_count", len(self.staying), names)
+        listed = {name_in(node_id) for node_id in self.want.listed_ids}
+        if lacking := ", ".join(sorted(listed.difference(self.look.ids))):
+            return replace(wrong, sentence=f"{wrong.sentence} The inventory lacks {lacking}.")
+        return wrong
 
     def story(self, steps: Sequence[Step], save: bool) -> tuple[str, ...]:
         if save:
@@ -226,6 +244,7 @@ class Planner:
             notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
         if cluster.left_out:
             notes.append("Unreachable, and not started: %s." % ", ".join(cluster.left_out))
+        notes += error_at_the_end(cluster)
         return Plan(want.change, tuple(steps), notes=tuple(notes))
 
     def is_to_fence(self, name: str) -> bool:
@@ -236,8 +255,9 @@ class Planner:
         if len(self.staying) > len(names):
             refuse(grow=[name for name in self.staying if name not in names])
         if len(self.staying) < len(names):
-            why = "the inventory has %d hosts for its %d seats" % (len(self.staying), len(names))
-            refuse([refusal("cannot_replace", why)])
+            lacking = ", ".join(sorted({*map(name_in, self.seats.voters)}.difference(self.staying)))
+            sentence = NO_HOST % (len(self.staying), len(names), lacking)
+            refuse([Finding("cannot_replace", sentence)])
 
     def replacements(self, seatless: list[str], restarts: list[str]) -> list[Step]:
         names = [*seatless, *restarts]

@@ -14,7 +14,7 @@ ANEW = "The playbook full_restart restarts all members, with a downtime. switcho
 NO_REQUEST = "its Aether version has no request for that"
 
 REFUSALS = {
-    "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d.",
+    "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d (%s).",
     "in_between": (
         "%s runs and is no healthy member: %s. Without a majority a node halts within a minute, and"
         " the playbook site then starts it. If it stays so, stop its service and run site."

@@ -68,6 +68,9 @@ def _of_a_members_id(own: Identity, original: Identity) -> str:
     """``original``: the host to which the inventory gives the id of the installed node."""
     if own.boot_id and own.boot_id == original.boot_id:
         return f"{own.host} and {original.host} are one machine. Correct the address of {own.host}."
+    if original.installed == own.wanted:
+        names = " and ".join(sorted([own.host, original.host]))
+        return f"The addresses of {names} are swapped in the inventory. Swap them back."
     is_there = original.installed == original.wanted
     if is_there and (original.is_active or not own.is_active):
         return (

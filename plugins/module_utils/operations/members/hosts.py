@@ -41,7 +41,7 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
         gone=[*params["confirmed_dead"], *dead],
         disabled=[h.id for h in idle if h not in unpurged],
         misled=[h.id for h in hosts if former_entries(h, hosts) or set(lists.get(h.id, ())) - ids],
-        moved=_moved(hosts) if params["change"] == "replace" else (),
+        moved=moved_members(hosts) if params["change"] == "replace" else (),
         graceful_or_hooked=[h.id for h in hosts if h.graceful or h.has_hooks],
         last_ids=[h.state.last_id for h in reached if h.state.last_id],
         listed_ids=[p.partition(":")[0] for h in reached for p in h.state.peers],
@@ -62,7 +62,8 @@ def former_entries(host: Host, hosts: Sequence[Host]) -> list[str]:
     return [e for e in entries if peers.get(e.partition(":")[0], e) != e]
 
 
-def _moved(hosts: Sequence[Host]) -> list[str]:
+def moved_members(hosts: Sequence[Host]) -> list[str]:
+    """Name the members that a peer list has at a former address."""
     entries = [entry for host in hosts for entry in former_entries(host, hosts)]
     return sorted({entry.partition(":")[0] for entry in entries})
 

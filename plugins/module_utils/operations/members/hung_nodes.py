@@ -71,4 +71,5 @@ def with_causes(look: Look, hosts: Sequence[Host], reports: Mapping[str, Report]
             trouble = Trouble("hung", f"{trouble.text} {ONLY_COPY}")
         return replace(view, trouble=trouble)
 
-    return replace(look, views=tuple(map(with_cause, look.views)))
+    empty = [node for node, state in states.items() if not (state.peers or state.active)]
+    return replace(look, views=tuple(map(with_cause, look.views)), empty_hosts=empty)

@@ -21,12 +21,13 @@ from ...host.installed.identity import Identity, explain
 # Codes of findings and refusals that follow from another id in a unit.
 ABOUT_LISTS = {
     *("grow", "not_in_inventory", "not_added", "not_removed", "not_replaced", "lists_differ"),
+    *("not_fenced", "no_member", "even", "small", "no_margin", "no_order", "member_count"),
 }
 # The same if a node answers with it, and so is not counted as a member.
 ABOUT_HEALTH = {
     *("foreign", "wrong_id", "runs_twice", "connected_stranger", "no_cluster", "no_majority"),
     *("no_quorum", "no_leader", "dead_leader", "lost_hosts", "lost_for_good", "halting"),
-    "lost_members",
+    *("lost_members", "still_alive", "in_between"),
 }
 
 
@@ -60,12 +61,3 @@ def misleading_codes(look: Look, hosts: Sequence[Host]) -> set[str]:
     if any(wrong_identity(look, view) for view in look.views):
         return ABOUT_LISTS | ABOUT_HEALTH
     return ABOUT_LISTS if wrong_identities(look, hosts) else set()
-
-
-def explained(refusals: Sequence[Finding], look: Look, hosts: Sequence[Host]) -> list[Finding]:
-    """Put the cause in the place of its effects. This neither refuses nor allows a plan."""
-    if not refusals:
-        return []
-    misleading = misleading_codes(look, hosts)
-    others = [refusal for refusal in refusals if refusal.code not in misleading]
-    return [*wrong_identities(look, hosts), *others]

@@ -7,11 +7,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
-from functools import partial
-from urllib.parse import urlsplit
 
-from ...api.client import Endpoint, EndpointTrouble
+from ...api.client import EndpointTrouble
 from ...api.deadlines import leave
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
@@ -27,7 +24,6 @@ from ...host.installed.belonging import names_one_of
 from ...saving import restart_journal, saved
 from ..session import SHORTEST_LOOK, Session
 from .comparison import is_disk_full, merged
-from .hosts import former_entries
 from .hung_nodes import hung
 
 
@@ -77,7 +73,7 @@ def migrating(session: Session) -> list[Finding]:
         return [Finding("migrating", text % error.trouble.text)]
 
 
-def obstacles(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
+def obstacles(hosts: Sequence[Host], steps: Sequence[Step], look: Look) -> list[Finding]:
     """Hosts on which a node could not start, or would start wrongly.
 
     Role aether_preflight checks more, but only if there are new nodes.
@@ -90,7 +86,7 @@ def obstacles(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
     refusals = found(
         no_release=[h.id for h in named if h.wanted_release not in h.state.releases],
         disk=[h.id for h in reached if is_disk_full(h)],
-        another_cluster=strangers(hosts),
+        another_cluster=[i for i in strangers(hosts) if not _is_known(i, hosts, look)],
     )
     for host in reached:
         for obstacle in host.state.obstacles:
@@ -137,6 +133,16 @@ def strangers(hosts: Sequence[Host]) -> list[str]:
     return [node for node in known if lists[node] not in ours] if ours else []
 
 
+def _is_known(node: str, hosts: Sequence[Host], look: Look) -> bool:
+    """Tell whether another member has its address, and is connected to it.
+
+    It may be the only one that has kept its host, and have the old addresses of all others.
+    """
+    own = next(host for host in hosts if host.id == node)
+    naming = {host.id for host in hosts if host is not own and own.peer in host.state.peers}
+    return any(node in view.peers for view in look.answering if view.id in naming)
+
+
 def interrupted(
     session: Session, look: Look, hosts: Sequence[Host], directory: str
 ) -> list[Finding]:
@@ -155,24 +161,6 @@ def interrupted(
         return found(interrupted=run.command)
     is_known_here = restart_journal.interrupted_here(states, urls)
     return found(interrupted="full_restart" if is_known_here else "")
-
-
-def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[Finding]:
-    """A node also runs at a former address, which peer lists on disk still have.
-
-    So a host that was declared dead is back.
-    """
-    own, endpoints = {h.id: h for h in hosts}, []
-    for entry in sorted({entry for h in hosts for entry in former_entries(h, hosts)}):
-        node, address, _port = entry.split(":")
-        scheme = urlsplit(own[node].endpoint.partition("=")[2]).scheme
-        url = "%s://%s:%d" % (scheme, address, own[node].management_port)
-        endpoints.append(Endpoint(url, entry))
-    if not endpoints:
-        return []
-    views = session.client.ask_all(partial(session.dialect.read_view, session.client), endpoints)
-    seen = replace(look, views=(*look.views, *views))
-    return [reason for reason in seen.reasons if reason.code == "runs_twice"]
 
 
 def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:

@@ -40,22 +40,22 @@ from .compared_plan import drift
 from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
 from .hung_nodes import safe_to_stop, stopped_first
-from .identities import explained
 from .later_refusals import refused_later
 from .old_member import after_its_stop, with_next_leader
+from .old_nodes import running_elsewhere
 from .other_releases import later_releases, other_releases
 from .plan_checks import (
     interrupted,
     migrating,
     obstacles,
     overloaded_by,
-    running_twice,
     silent,
     too_busy,
     with_certificate_problems,
 )
 from .planned_counts import planned_counts
 from .previous_build import previous_release, rollback_notes
+from .refusal_advice import member_refusals
 from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
@@ -127,12 +127,11 @@ def run(params: Options, session: Session) -> Data:
         *other_releases(hosts, steps),
         *drifted.refusals,
         *counts.ruled.refusals,
-        *explained(of_cluster, look, hosts),
+        *member_refusals(session, look, want, hosts, order, of_cluster),
         *lost_jars(list(active_counts(look)), adopted),
         *key_refusals(params["key_role"], session),
-        *obstacles(hosts, steps),
+        *obstacles(hosts, steps, look),
         *standby_refusals(hosts, steps),
-        *running_twice(session, look, hosts),
         *(() if order.anew else refused_later(session, scaled, steps, hosts, want.remove)),
     ]
     refusals = with_certificate_problems(refusals, hosts, steps)
@@ -228,6 +227,7 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         stopped = {*want.hung, *generation.members.staying_down(ended)}
         running = [host for host in hosts if host.id not in stopped]
         refusals = [*order.refusals, *silent(running, look, order)]
+        refusals += running_elsewhere(look, hosts, want) if order.steps else []
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
         polls.append(Ordered(look, order, refusals, began, generation))

@@ -15,6 +15,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ..members.identities import misleading_codes, wrong_identities
+from ..members.old_nodes import OF_OLD_NODES, old_nodes, way_to_move
 from .attention import ToFix, of_nodes
 
 STRANGER = (
@@ -29,9 +30,12 @@ CRASHES = (
 
 
 def with_identities(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
-    """Begin with nodes that have another id, and leave out what follows from that."""
+    """Begin with nodes that have another id or host, and leave out what follows from that."""
     causes = [ToFix(finding.code, finding.sentence) for finding in wrong_identities(look, hosts)]
     misleading = misleading_codes(look, hosts)
+    if not causes and (elsewhere := old_nodes(look, hosts)):
+        causes = [way_to_move(elsewhere, look, hosts)]
+        misleading = OF_OLD_NODES
     return [*causes, *(entry for entry in others if entry.code not in misleading)]
 
 

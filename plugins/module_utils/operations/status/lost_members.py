@@ -10,10 +10,16 @@ from collections.abc import Sequence
 
 from ...cluster.look import Look
 from ...cluster.refusals import OUTDATED
+from ...cluster.remedies import play_for
 from .attention import ToFix
 
 GONE = "%s: the member does not run, and the inventory lacks its host."
-MAY_RETURN = "If a host can come back, put it back into aether_nodes instead."
+SILENT = "%s: neither the member nor its host answers."
+ON_NEW_HOSTS = (
+    "%s: the inventory has a new host for the member, and no node is installed there yet. Make sure"
+    " that the old node never starts again: its host is gone for good, or you have run 'systemctl"
+    " disable --now aether aether-keeper' there."
+)
 # These findings follow from a replacement that is due, and their playbooks would refuse.
 BEFORE_A_REPLACEMENT = ("former_address", "former_addresses")
 
@@ -31,13 +37,18 @@ def outdated_line(look: Look) -> list[str]:
 
 
 def removal(dead: Sequence[str]) -> ToFix:
-    sentence = f"{GONE % ', '.join(dead)} Remove it if that is gone for good. {MAY_RETURN}"
+    sentence = f"{GONE % ', '.join(dead)} {_if_it_returns(())} Otherwise remove the member."
     return ToFix("not_removed", sentence, {"nodes": ",".join(dead)})
 
 
 def replacement(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) -> ToFix:
     """Advise to replace members that the inventory lacks. ``new``: hosts that are no members."""
-    sentences = [GONE % ", ".join(dead), *_successors(dead, new, needs_old_ids), MAY_RETURN]
+    sentences = [
+        GONE % ", ".join(dead),
+        _if_it_returns(new),
+        "Otherwise replace the member.",
+        *_successors(dead, new, needs_old_ids),
+    ]
     return _replacing(dead, " ".join(sentences))
 
 
@@ -46,21 +57,31 @@ def replacement_of_unreachable(
 ) -> ToFix:
     """The same for members whose hosts are still in the inventory."""
     sentences = [
-        f"{', '.join(dead)}: neither the member nor its host answers. If the host is gone for good,"
-        " take it out of aether_nodes.",
+        SILENT % ", ".join(dead),
+        "If the host can come back, start it, and run status again.",
+        "Otherwise take it out of aether_nodes.",
         *_successors(dead, new, needs_old_ids),
-        "Otherwise start that host.",
     ]
     return _replacing(dead, " ".join(sentences))
 
 
+def start_of_unreachable(members: Sequence[str], has_majority: bool) -> ToFix:
+    """Advise on such members while the inventory has no host to take their place."""
+    names = ", ".join(members)
+    if not has_majority:
+        return ToFix("down", f"{SILENT % names} If a host can come back, start it.")
+    command = play_for("not_replaced").format(**_replacing(members, "").values)
+    sentence = (
+        f"{SILENT % names} If the host is gone for good, give {names} a new host in the inventory,"
+        f" under the same name, and run {command}. Otherwise start that host."
+    )
+    return ToFix("down", sentence)
+
+
 def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> ToFix:
     """The same once the inventory gives the ids of these members to new hosts."""
-    sentence = (
-        f"{', '.join(members)}: the inventory has a new host for the member, and no node is"
-        " installed there yet. If the old host is gone for good, replace it."
-    )
-    return _replacing(members, " ".join([sentence, *_added_later(new)]))
+    sentence = ON_NEW_HOSTS % ", ".join(members)
+    return _replacing(members, " ".join([sentence, *added_later(new)]))
 
 
 def without_effects(to_fix: Sequence[ToFix]) -> list[ToFix]:
@@ -71,6 +92,11 @@ def without_effects(to_fix: Sequence[ToFix]) -> list[ToFix]:
 
 def _replacing(dead: Sequence[str], sentence: str) -> ToFix:
     return ToFix("not_replaced", sentence, {"node": dead[0], "nodes": ",".join(dead)})
+
+
+def _if_it_returns(new: Sequence[str]) -> str:
+    without_new = f" take {', '.join(new)} out of aether_nodes," if new else ""
+    return f"If a host can come back, put it back into aether_nodes,{without_new} and run site."
 
 
 def _successors(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) -> list[str]:
@@ -85,10 +111,10 @@ def _successors(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) ->
         f"To replace {member}, first add a host with 'aether_node_id: {member}' to the inventory."
         for member in dead[len(new) :]
     ]
-    return [*pairs, *lacking, *_added_later(new[len(dead) :])]
+    return [*pairs, *lacking, *added_later(new[len(dead) :])]
 
 
-def _added_later(hosts: Sequence[str]) -> list[str]:
+def added_later(hosts: Sequence[str]) -> list[str]:
     names = ", ".join(hosts)
     sentence = f"Keep {names} out of aether_nodes until the replacement is done."
     return [sentence] if hosts else []

@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.refusals import (
+    ASK_STATUS,
     unsafe_to_write,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
@@ -133,7 +134,7 @@ def test_an_id_from_the_peer_lists_is_enough_to_remove_a_dead_member(dead):
 @pytest.mark.parametrize(
     "nodes, dead, options, code, words",
     [
-        (["n6", "n7"], ["n6", "n7"], {"remove_dead": False}, "not_in_inventory", "remove_dead"),
+        (["n6", "n7"], ["n6", "n7"], {"remove_dead": False}, "not_in_inventory", "lacks n6, n7,"),
         (["n6", "n7"], ["n7"], {}, "still_alive", "n6 is still connected"),
         (["n6"], ["n6", "n7"], {}, "not_in_inventory", "lacks n7,"),
         (["n6", "n7", "n77"], ["n6", "n7"], {}, "no_member", "n77 is not"),
@@ -156,14 +157,15 @@ def test_a_replacement_in_a_cluster_of_three_names_the_old_id(new):
         f"{new} is new and can replace n2: first give it 'aether_node_id: n2'" in finding.sentence
     )
     (refusal,) = plan_changes(look, Want("replace", replace="n2", gone=["n2"])).refusals
-    assert "aether_node_id" in refusal.sentence
+    assert refusal.sentence.endswith(ASK_STATUS)  # which a plan replaces with that finding
 
 
 @pytest.mark.parametrize(
     "hosts_up, playbook", [(["n1", "n3"], "replace_node"), (THREE, "site")], ids=["new", "moved"]
 )
 def test_a_member_at_another_address_is_replaced_only_on_a_new_host(hosts_up, playbook):
-    look = replace(seen_with(THREE, THREE, ["n2"]), moved=["n2"])
+    empty = [node for node in THREE if node not in hosts_up]
+    look = replace(seen_with(THREE, THREE, ["n2"]), moved=["n2"], empty_hosts=empty)
     assert [finding.play.split()[0] for finding in advised(look, hosts_up)] == [playbook]
 
 
@@ -190,7 +192,7 @@ def test_hosts_that_replace_nobody_wait_until_the_replacement_is_done(everyone, 
 
 
 def test_a_graceful_replacement_at_a_new_address_is_refused_beside_a_growth():
-    look = replace(seen_with(FIVE, THREE, ["n2"]), moved=["n2"])
+    look = replace(seen_with(FIVE, THREE, ["n2"]), moved=["n2"], empty_hosts=["n2"])
     want = Want("replace", replace="n2", gone=["n2"], moved=["n2"], misled=["n1", "n3"])
     assert not plan_changes(look, want).refusals
     (refusal,) = plan_changes(look, replace(want, drains=True)).refusals

@@ -22,10 +22,15 @@ from ....cluster.placement import vanished
 from ....cluster.plan import Plan, Step, Want, start_in_turn
 from ....cluster.quorum import majority, needed
 from ....cluster.refusals import (
+    ASK_STATUS,
     FOREIGN,
+    SMALLEST,
     Refused,
+    error_at_the_end,
     found,
+    impossible_size,
     refuse,
+    unwise_size,
     wrong_hosts,
     wrong_names,
     wrong_nodes,
@@ -42,6 +47,10 @@ from .outdated_nodes import outdated_nodes
 # Beside an outdated node, these refusals blame healthy members, or advise a needless downtime.
 OF_OUTDATED_NODES = {"grow", "no_order", "no_margin", "no_majority"}
 OF_OUTDATED_NODES |= {"only_copy", "not_in_inventory"}
+WITH_DOWNTIME = (
+    "The playbook full_restart removes the members with the same options, but stops every slice."
+    f" Without a downtime, the cluster first needs its other members. {ASK_STATUS}"
+)
 
 
 def plan_changes(look: Look, want: Want) -> Plan:
@@ -52,15 +61,17 @@ def plan_changes(look: Look, want: Want) -> Plan:
             return plan_full_restart(cluster)
         _refuse_wrong_nodes(cluster)
         has_majority = bool(cluster.lists) and look.holds("majority")
+        sizes: list[Finding] = []  # offered last, when their options are known to help
         if has_majority:
             steps = _change(cluster)
+            sizes = unwise_size(cluster) if _changes_lists(cluster) else []
         elif cluster.lists:
             steps = regain_majority(cluster)
         else:
             refuse(wrong_size(cluster), no_cluster=want.change not in ("start", "upgrade"))
             why = "%s starts: the cluster forms."
             steps = start_in_turn(cluster.staying, cluster.peers, (), why)
-        refuse(wrong_hosts(cluster, steps))
+        refuse(sizes + wrong_hosts(cluster, steps))
     except Refused as refused:
         return Plan(want.change, refusals=_with_cause(cluster, refused.args))
     left, size, notes = len(cluster.staying), len(cluster.peers), []
@@ -68,6 +79,7 @@ def plan_changes(look: Look, want: Want) -> Plan:
         notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
     if cluster.left_out:
         notes.append("Unreachable, and still down: %s." % ", ".join(cluster.left_out))
+    notes += error_at_the_end(cluster)
     if left < size:
         text = "%d of the %d nodes in the peer lists run: the cluster can lose %d."
         notes.append(text % (left, size, left - majority(size)))
@@ -107,6 +119,11 @@ def _refuse_wrong_nodes(cluster: Situation) -> None:
     refuse(wrong_names(cluster) + wrong_nodes(cluster, gone, alive, FOREIGN + LOCKED))
 
 
+def _changes_lists(cluster: Situation) -> bool:
+    lists = cluster.running.values()
+    return bool(cluster.want.remove) or any(peers != set(cluster.peers) for peers in lists)
+
+
 def _change(cluster: Situation) -> list[Step]:
     """The cluster has its majority: find a safe order for all steps."""
     want, running, staying = cluster.want, cluster.running, cluster.staying
@@ -115,8 +132,8 @@ def _change(cluster: Situation) -> list[Step]:
     if want.change not in ("add", "replace"):  # ``start`` changes no peer list
         named = listed_by_all if want.change == "start" else frozenset().union(*running.values())
         refuse(grow=[i for i in staying if i not in named])
-    if want.remove or any(peers != set(cluster.peers) for peers in running.values()):
-        refuse(wrong_size(cluster))
+    if _changes_lists(cluster):
+        refuse(impossible_size(cluster))
     members = members_of(running, cluster.peers).union(cluster.lists)  # also those that are down
     present = [i for i in staying if i not in cluster.left_out]
 
@@ -138,8 +155,16 @@ def _change(cluster: Situation) -> list[Step]:
     spare = len(running) - max(map(needed, running.values()))
     steps = connected_steps(cluster, change, leader) if spare >= 0 else None
     if steps is None:
-        raise Refused(*found(no_order=spare > 0, no_margin=spare <= 0))
+        raise Refused(*(found(no_order=True) if spare > 0 else _no_margin(cluster)))
     return _stops_first(cluster, before_cut_off(cluster, _with_reasons(cluster, steps, leader)))
+
+
+def _no_margin(cluster: Situation) -> list[Finding]:
+    """Refuse because no member can restart. A removal can do without them, in a downtime."""
+    (refusal,) = found(no_margin=True)
+    if not cluster.want.remove or len(cluster.staying) < SMALLEST:
+        return [refusal]
+    return [replace(refusal, sentence=refusal.sentence.replace(ASK_STATUS, WITH_DOWNTIME))]
 
 
 def _with_reasons(cluster: Situation, steps: Sequence[Step], leader: str) -> list[Step]:

@@ -24,7 +24,7 @@ CASES = {
     "a second name": (replace(COPY, boot_id="3"), [N3], "h4 and h3 are one machine", False),
     "moved to the copy": (COPY, [replace(N3, is_active=False)], "expects n3 on h3", False),
     "original unreachable": (COPY, [replace(N3, installed="")], "expects n3 on h3", False),
-    "swapped": (COPY, [replace(N3, installed="n4")], "Check the address", False),
+    "swapped": (COPY, [replace(N3, installed="n4")], "h3 and h4 are swapped", False),
     "renamed": (RENAMED, [], "set aether_node_id of h3 to n3", False),
     "renamed and down": (replace(RENAMED, is_active=False), [], "of h3 to n3", False),
     "another cluster": (replace(COPY, peers=ELSEWHERE), [N3], "Correct the address of h4", False),

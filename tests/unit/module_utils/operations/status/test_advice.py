@@ -172,6 +172,12 @@ def address_of_another_member(april):
     yield from with_endpoints(april, n2=right["n3"], n3=right["n2"])
 
 
+@case("still_alive")
+def new_host_while_the_old_one_runs(april):
+    april.drift["n3"] = {"active": False, "peers": []}
+    yield from with_endpoints(april, n3=f"http://127.0.0.1:{free_ports()[1]}")
+
+
 def with_endpoints(april, **wrong):
     endpoints = {**april.cluster.endpoints, **wrong}
     april.given["endpoints"] = [f"{member}={place}" for member, place in endpoints.items()]

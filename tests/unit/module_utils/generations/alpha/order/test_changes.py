@@ -188,7 +188,7 @@ LEADERLESS = cluster(*[member(i, FIVE, leader=None) for i in FIVE[:4]], stateles
         (healthy(FIVE), remove("n5"), "even"),
         (healthy(THREE), remove("n3"), "even small"),
         (healthy(THREE), remove("n2", "n3"), "small"),
-        (healthy(THREE), remove("n2", "n3", allow_small=True), "no_order"),
+        (healthy(THREE), remove("n2", "n3", allow_small=True), "small"),
         (healthy(THREE), remove("n9"), "no_member"),
         (healthy(THREE), remove(), "no_name"),
         (healthy(THREE), remove(*THREE), "all"),
@@ -238,7 +238,8 @@ def test_members_that_are_down_start_whatever_the_verb():
 
 def test_only_a_start_leaves_out_a_member_whose_host_cannot_be_reached():
     plan = plan_changes(without("n3", "n4"), Want("start", unreachable=("n3",)))
-    assert order(plan) == "+n4" and plan.notes == ("Unreachable, and still down: n3.",)
+    assert order(plan) == "+n4" and plan.notes[0] == "Unreachable, and still down: n3."
+    assert len(plan.notes) == 2 and "the playbook ends with an error" in plan.notes[1]
     assert outcome(without("n3"), Want("restart", unreachable=("n3",))) == "unreachable"
     assert outcome(without("n3"), Want("restart", unreachable=("n3",), limited=("n3",))) == "left_out"
 

@@ -1,0 +1,99 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Gives the refusals of a plan their cause, and the advice that ``status`` has for the members.
+
+No fixed sentence fits every situation. tests/unit/module_utils/operations/members/test_slips.py
+follows the advice in each.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ...basics.causes import once_each
+from ...basics.findings import Finding
+from ...cluster.host import Host
+from ...cluster.look import Look
+from ...cluster.plan import Plan, Want
+from ...cluster.refusals import ASK_STATUS
+from ..session import Session
+from ..status.attention import with_remedies
+from .hosts import moved_members
+from .hung_nodes import with_causes
+from .identities import misleading_codes, wrong_identities
+from .old_nodes import OF_OLD_NODES, ask_former_addresses, running_elsewhere, running_twice
+
+# What is left of these refusals beside the advice, which says the rest again.
+BESIDE_ADVICE = {
+    "grow": "",
+    "not_in_inventory": "",
+    "unreachable": "",
+    "no_majority": (
+        "The cluster has no healthy majority. Do not stop a member: it may have the only copy of"
+        " the state."
+    ),
+}
+
+
+def member_refusals(
+    session: Session,
+    look: Look,
+    want: Want,
+    hosts: Sequence[Host],
+    order: Plan,
+    refusals: Sequence[Finding],
+) -> list[Finding]:
+    """Return ``refusals``, with a node that is not where the inventory says in their place."""
+    at_former_addresses = ask_former_addresses(session, hosts)
+    stopping = [view for view in at_former_addresses if want.to_fence and view.id == want.replace]
+    twice = running_twice(look, [view for view in at_former_addresses if view not in stopping])
+    if not (refusals or order.steps):
+        return twice
+    is_refused = bool(refusals) or (not order.anew and _takes_over_a_member(look, hosts))
+    causes = wrong_identities(look, hosts) if is_refused else []
+    effects = misleading_codes(look, hosts)
+    if not causes and (causes := running_elsewhere(look, hosts, want, at_former_addresses)):
+        effects = OF_OLD_NODES
+    others = [refusal for refusal in refusals if refusal.code not in effects]
+    return [*causes, *_with_advice(session, look, want, hosts, others), *twice]
+
+
+def _takes_over_a_member(look: Look, hosts: Sequence[Host]) -> bool:
+    """Tell whether a node would start on the host of another member, which is down as well."""
+    down = {node for node in look.ids if look.answering and not look.members[node].answers}
+    return any(
+        host.id in down and host.installed_id in down - {host.id} and not host.state.foreign
+        for host in hosts
+    )
+
+
+def _with_advice(
+    session: Session, look: Look, want: Want, hosts: Sequence[Host], refusals: Sequence[Finding]
+) -> list[Finding]:
+    """Give the advice once, at the end of the last refusal that refers to ``status``."""
+    asking = [refusal for refusal in refusals if refusal.sentence.endswith(ASK_STATUS)]
+    advice = _advice_of_status(session, look, want, hosts) if asking else ""
+    if not advice:
+        return list(refusals)
+    advised = [refusal for refusal in refusals if refusal not in asking]
+    for refusal in asking[:-1]:
+        advised.append(replace(refusal, sentence=refusal.sentence.removesuffix(f" {ASK_STATUS}")))
+    last = asking[-1]
+    cause = BESIDE_ADVICE.get(last.code, last.sentence.removesuffix(f" {ASK_STATUS}"))
+    return [*advised, replace(last, sentence=f"{cause} {advice}".strip())]
+
+
+def _advice_of_status(session: Session, look: Look, want: Want, hosts: Sequence[Host]) -> str:
+    """Return what it says of the members, with each command after its findings."""
+    look = with_causes(replace(look, moved=moved_members(hosts)), hosts, {})
+    hosts_up = {*want.limited, *(host.id for host in hosts if host.state.current_jar)}
+    to_fix = session.generation.advice.of_members(look, (), hosts_up)
+    advised = with_remedies(to_fix, session.generation.name, in_standby=False)
+    sentences = []
+    for play in dict.fromkeys(entry.play for entry in advised):
+        sentences += once_each((one.sentence for one in advised if one.play == play), look.ids)
+        sentences += [f"Then run {play}."] if play else []
+    return " ".join(sentences)
