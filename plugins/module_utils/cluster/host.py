@@ -63,6 +63,7 @@ class Host:
     must_drain: bool = False  # its step fails if the drain is refused
     makes_room: bool = False  # for that drain
     drain_allow: Sequence[str] = ()
+    allows_lost_routes: bool = False  # a removal continues without the room for its drains
     watches_balancer: bool = False  # its step reads the keepers' records of health checks
     check_problem: str = ""  # why its step cannot use aether_check_path or its headers
     keeps_states: bool = True  # aether_keeper; without it, saved states are only leftovers

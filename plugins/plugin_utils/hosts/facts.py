@@ -144,6 +144,7 @@ def _for_later_steps(variables: HostVariables) -> Data:
     return {
         "makes_room": value_of("aether_make_room", variables),
         "drain_allow": value_of("aether_drain_allow", variables),
+        "allows_lost_routes": value_of("aether_allow_lost_routes", variables),
         "watches_balancer": is_watched,
         "keeper_answers_locally": bool(HostResults(variables).running_keeper),
         "check_problem": check_problem(variables),

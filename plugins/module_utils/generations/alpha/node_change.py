@@ -492,7 +492,8 @@ class NodeChange:
         if self.state == "stopped":
             session.observe()
         room = len(self.step.peers or session.last.ids)
-        if autoscaled(numbers, session.last, room) and self.eviction:
+        follows_drains = self.eviction or self.step.skips_drain  # of earlier steps, too
+        if autoscaled(numbers, session.last, room) and follows_drains:
             now = wanted_numbers(session.last)
             lowered = owner_of(session).debts.lowered()
             own = {a: now[a] for a in now if a in lowered and now[a][0] == lowered[a]["to"]}

@@ -49,7 +49,21 @@ def undrained_stops(
             stops[step.node] = True
         elif not (_always_lowers(planner, counts) if is_first else _is_harmless(planner, counts)):
             stops.setdefault(step.node, False)
+    if _may_lack_room(look, steps, hosts, tables):
+        for step in steps:
+            if step.drain and step.node not in must_drain:
+                stops.setdefault(step.node, False)
     return stops
+
+
+def _may_lack_room(
+    look: Look, steps: Sequence[Step], hosts: Sequence[Host], tables: RouteTables
+) -> bool:
+    """Tell whether a removal may fail to lower the counts before its first step, and continue."""
+    most = steps[0].most_instances if steps else 0
+    counts = {artifact: most for artifact, count in look.layout.targets.items() if 0 < most < count}
+    continues = any(host.allows_lost_routes for host in hosts) or not look.holds("complete")
+    return bool(counts) and continues and not _is_harmless(tables.planner(), counts)
 
 
 def _lower_counts(look: Look, steps: Sequence[Step]) -> Iterator[tuple[Step, dict[str, int]]]:

@@ -5,6 +5,7 @@
 """A plan names the members that stop without a drain, and the run then agrees with it."""
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from support.clusters.run_rules import planned_lowest_count, planned_undrained
 from support.plays.readme_plays import readme_plays
 
@@ -73,6 +74,34 @@ def test_a_removal_has_its_room_before_the_first_step(tmp_path):
         plays.cluster.lose_routes()
         plays.change("remove", dry=True, remove=["n5", "n4"])
         assert planned_undrained(plays.last.summary) == (set(), set())
+
+
+def test_a_removal_that_may_lose_routes_promises_no_drain(tmp_path, monkeypatch):
+    with readme_plays(tmp_path) as plays:
+        hosts = [{**host, "allows_lost_routes": True} for host in plays.hosts()]
+        monkeypatch.setattr(plays, "hosts", lambda: hosts)
+        plays.change("remove", dry=True, remove=["n3"], allow_even=True, allow_small=True)
+        assert planned_undrained(plays.last.summary).may == {"n1", "n2", "n3"}
+
+
+def test_an_undrained_step_keeps_the_room_that_the_old_member_has_made(tmp_path, monkeypatch):
+    """As replace_node with aether_old_host: that member is drained after the plan is made."""
+    with readme_plays(tmp_path) as plays:
+        plays.drain(name="n3", make_room=True, hold=False)
+        plays.lose_host("n3")
+        plan = plays._plan
+
+        def plan_with_previous_counts(change, options):
+            plan(change, options)
+            for step in plays.last.plan["steps"]:
+                step["numbers"] = {artifact: [3, 3] for artifact in step["numbers"]}
+
+        said = []
+        monkeypatch.setattr(plays, "_plan", plan_with_previous_counts)
+        monkeypatch.setattr(Session, "say", lambda _session, line: said.append(line))
+        plays.change("replace", replace="n3", confirmed_dead=["n3"])
+        assert said
+        assert not [line for line in said if "was autoscaled" in line]
 
 
 @pytest.mark.parametrize("dead", ["n2", pytest.param("n1", marks=pytest.mark.slow)])
