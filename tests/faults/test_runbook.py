@@ -40,7 +40,7 @@ def test_a_dead_member_is_replaced_under_its_id(lab):
     lab.pool.kill("n3")
     with lab.witness({"n1": "n1", "n2": "n2", "n3": "n4"}, baseline=THREE) as witness:
         result = lab.play("replace_node", without, ok=False, ids=same, aether_replace="n3")
-        assert "-e aether_confirm_dead=ID" in result.text and not lab.runs("n4"), result.tail()
+        assert "-e aether_confirm_dead=n3" in result.text and not lab.runs("n4"), result.tail()
         lab.play("replace_node", without, ids=same, aether_replace="n3", aether_confirm_dead="n3")
     lab.judge(witness)
     assert lab.has_state("n4") and lab.active("n1") == 5

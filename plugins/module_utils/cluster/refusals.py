@@ -32,10 +32,10 @@ REFUSALS = {
     ),
     "no_name": "Name the %s.",
     "not_fenced": (
-        "Two nodes with one id must never run, so the replacement of %s needs aether_old_host or"
-        f" aether_confirm_dead. {ASK_STATUS}"
+        "Two nodes with one id must never run, so a replacement needs -e aether_old_host=NAME or"
+        f" -e aether_confirm_dead=%s. {ASK_STATUS}"
     ),
-    "all": "This would remove every member. To give up a cluster, stop its services.",
+    "all": "This would remove every member. To give up a cluster, run uninstall.",
     "grow": (
         f"%s is in the inventory and not in the peer lists of the running members. {ASK_STATUS}"
     ),
@@ -77,7 +77,8 @@ REFUSALS = {
     "cannot_form": "Too few nodes of the peer lists would run to form a cluster.",
     "no_margin_kept": (
         "Too few nodes of the peer lists would run: the cluster could lose none of them. Remove"
-        " fewer members, or change the peer lists, too."
+        " fewer members. Or let the peer lists shrink, too: leave out aether_keep_lists, and take"
+        " the hosts of aether_retired out of the inventory."
     ),
     # Hosts
     "dead": (
@@ -163,7 +164,6 @@ KEPT_IN_LISTS = (
     "aether_keep_lists needs the address of %s, which the inventory lacks. Put each host back into"
     " aether_nodes, or leave that option out."
 )
-# What overrides a refusal.
 LEFT_OUT_OF_RESTART = (
     "The inventory lacks %s, which the members' peer lists name and no member is connected to. If a"
     " host can come back, put it back into aether_nodes. If it is gone for good, add"
@@ -188,6 +188,7 @@ NAMES = {
     "remove": "members to remove: -e aether_remove=ID",
     "replace": "member to replace: -e aether_replace=ID",
 }
+# What overrides a refusal.
 OPTIONS = {
     "not_fenced": "aether_confirm_dead",
     "too_many": "aether_allow_large",

@@ -21,7 +21,7 @@ from ...cluster.plan import Plan, Want
 from ...cluster.refusals import ASK_STATUS
 from ..session import Session
 from ..status.attention import with_remedies
-from .hosts import moved_members
+from .comparison import former_addresses
 from .hung_nodes import with_causes
 from .identities import misleading_codes, wrong_identities
 from .old_nodes import OF_OLD_NODES, ask_former_addresses, running_elsewhere, running_twice
@@ -88,7 +88,8 @@ def _with_advice(
 
 def _advice_of_status(session: Session, look: Look, want: Want, hosts: Sequence[Host]) -> str:
     """Return what it says of the members, with each command after its findings."""
-    look = with_causes(replace(look, moved=moved_members(hosts)), hosts, {})
+    moved = sorted({node for host in hosts for node in former_addresses(host, hosts)})
+    look = with_causes(replace(look, moved=moved), hosts, {})
     hosts_up = {*want.limited, *(host.id for host in hosts if host.state.current_jar)}
     to_fix = session.generation.advice.of_members(look, (), hosts_up)
     advised = with_remedies(to_fix, session.generation.name, in_standby=False)

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -204,3 +205,35 @@ def test_a_graceful_replacement_at_a_new_address_is_refused_beside_a_growth():
 def test_the_advice_to_add_a_host_says_when_another_one_is_needed(listed, is_even):
     (finding,) = advised(seen_with(listed, THREE))
     assert ("first add one more host" in finding.sentence) == is_even
+
+
+def test_full_restart_removes_two_dead_members_of_five_as_the_refusal_says():
+    look = seen_with(THREE, FIVE, ["n4", "n5"])
+    options = {"remove": ["n4", "n5"], "gone": ["n4", "n5"], "unreachable": ["n4", "n5"]}
+    (refusal,) = plan_changes(look, Want("remove", **options)).refusals
+    assert "full_restart removes the members with the same options" in refusal.sentence
+    assert [
+        step.node for step in plan_changes(look, Want("full_restart", **options)).steps
+    ] == THREE
+
+
+def test_a_full_restart_leaves_out_the_dead_members_that_its_refusal_names():
+    look = seen_with(THREE, FIVE, ["n4", "n5"])
+    (refusal,) = plan_changes(look, Want("full_restart")).refusals
+    dead = re.search(r"add -e aether_confirm_dead=(\S+)\.", refusal.sentence)[1].split(",")
+    assert [
+        step.node for step in plan_changes(look, Want("full_restart", gone=dead)).steps
+    ] == THREE
+
+
+def test_no_option_lets_a_full_restart_leave_one_member():
+    want = Want("full_restart", remove=["n2", "n3"], allow_small=True)
+    (refusal,) = plan_changes(seen_with(THREE, THREE), want).refusals
+    assert (refusal.code, refusal.option) == ("small", None)
+
+
+def test_a_removal_that_keeps_the_lists_succeeds_without_that_option_as_its_refusal_says():
+    look = seen_with(FIVE, FIVE)
+    (refusal,) = removing(look, "n4", "n5", keep_lists=True).refusals
+    assert "leave out aether_keep_lists" in refusal.sentence
+    assert removing(look, "n4", "n5").steps
