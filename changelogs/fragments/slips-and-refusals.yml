@@ -23,3 +23,6 @@ bugfixes:
     cluster of one member, which would never become active.
   - >-
     The only member that has kept its host is no longer taken for a node of another cluster.
+  - >-
+    ``deploy`` refuses while a member runs on another host than the inventory says. That member got
+    instances of the new version without their JARs.

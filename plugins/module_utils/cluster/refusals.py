@@ -331,7 +331,8 @@ def impossible_size(cluster: Situation) -> list[Finding]:
     """Refusals of a size for which no order of steps is looked for."""
     want, size, left = cluster.want, len(cluster.peers), len(cluster.staying)
     is_new, margin = want.change == "full_restart", left - majority(size)
-    if left == 1 and (want.remove or is_new) and not cluster.look.absent_running:
+    lacks_hosts = set(cluster.look.absent_running).difference(want.gone)  # another refusal
+    if left == 1 and (want.remove or is_new) and not lacks_hosts:
         alone = ALONE % with_removed(cluster.staying, want)
         return [Finding("small", f"{alone} {_way_to_a_good_size(cluster)}")]
     return found(

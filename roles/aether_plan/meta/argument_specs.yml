@@ -59,7 +59,7 @@ argument_specs:
         type: bool
         default: false
         description: >-
-          Allow fewer than three members. Such a cluster cannot survive the failure of a member.
+          Allow a removal or a full restart to leave two members. Such a cluster cannot survive the failure of a member.
       aether_allow_large:
         type: bool
         default: false

@@ -21,6 +21,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.identity import (
     explain,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     plan_info,
     quorum_check,
@@ -208,6 +211,8 @@ class AprilMachines(Machines, ReadmePlays):
         chosen = options.get("members", entries)
         endpoints = [self._endpoint(entries[node]) for node in chosen if node in entries]
         self.disks.down = {e.id for e in entries.values() if self.machines[e.machine].is_dead}
+        if operation is deploy:  # a machine without a node has no folder for JARs
+            self.disks.down |= {e.id for e in entries.values() if not self.machines[e.machine].id}
         for node in entries:
             self.disks.folders.setdefault(node, self.disks.folders["n7"])
         options = {"endpoints": endpoints, **options}

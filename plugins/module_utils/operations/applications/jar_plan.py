@@ -13,6 +13,7 @@ from zipfile import is_zipfile
 
 from ...basics.findings import Finding
 from ...cluster.needs import Manifest
+from ...cluster.refusals import ASK_STATUS
 from ...host.jars.slice_jar import files_of, is_same_code, read_slice
 from .build import Build
 from .jars import Jars, sha1_of
@@ -30,7 +31,27 @@ def plan_jars(jars: Jars, build: Build, folders: Sequence[Path]) -> JarPlan:
     """Plan the slices of a build, those that they call, and their libraries."""
     running = jars.session.last.layout.targets
     slices = _merged(list(_plan_slices(jars, build, folders, running)))
-    return _merged([slices, *_plan_libraries(jars, slices.manifests, folders, running)])
+    libraries = _plan_libraries(jars, slices.manifests, folders, running)
+    on_other_hosts = JarPlan(findings=_on_other_hosts(jars) if slices.copies else ())
+    return _merged([slices, *libraries, on_other_hosts])
+
+
+def _on_other_hosts(jars: Jars) -> list[Finding]:
+    """Refuse members that run slices, but not from their hosts. A copy would not reach them."""
+    look = jars.session.last
+    if jars.is_uploaded:
+        return []
+    findings = []
+    for node in sorted(look.witness.peers.intersection(look.ids) - jars.running):
+        checksums = jars.checksums(look.layout.on(node)).values()
+        on_hosts = [by_node for by_node in checksums if any(by_node.values())]
+        if on_hosts and not any(by_node.get(node) for by_node in on_hosts):
+            sentence = (
+                f"{node} runs slices whose JARs were not found on its host in the inventory, so it"
+                f" would lack the new ones. {ASK_STATUS}"
+            )
+            findings.append(Finding("jar_disk", sentence))
+    return findings
 
 
 def _plan_slices(

@@ -22,7 +22,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from support.plays.machines import AprilMachines, Rc4Machines, refusal_of
 from support.plays.operators import IDS, Operator
-from support.plays.slips import DEAD, SLIPS
+from support.plays.slips import DEAD, RUNS, SLIPS, Slip, new_address
 
 pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_retries")]
 
@@ -214,3 +214,8 @@ def test_a_slip_does_no_harm_on_rc4(tables, slip, command):
         check_cause(plays, slip, refusal)
     else:
         table.carry_out(command)
+
+
+def test_no_deployment_leaves_out_a_member_that_runs_on_its_previous_host(tables):
+    plays = tables[0].after(Slip(5, new_address, 2, RUNS))
+    assert "jar_disk" in codes_of(verdict(plays, "deploy"))

@@ -25,6 +25,7 @@ LOST = ["n1", "n2"]
 def three():
     with SimCluster(3, time_factor=1) as cluster:
         cluster.start_all()
+        cluster.add_member("n4")  # a single node would never become active
         yield cluster
 
 
@@ -32,11 +33,12 @@ def plan_without_the_lost(cluster, **options):
     return run(
         plan_info,
         cluster,
-        ids=["n3"],
-        hosts=[host(cluster, "n3", THREE)],
+        ids=["n3", "n4"],
+        hosts=[host(cluster, "n3", THREE), host(cluster, "n4", active=False)],
         change="full_restart",
         confirmed_dead=LOST,
         allow_small=True,
+        allow_even=True,
         **options,
     )
 
