@@ -187,8 +187,8 @@ class AprilMachines(Machines, ReadmePlays):
     def last_plan(self):
         return self.last.results.get("aether__plan", {}).get("msg", "")
 
-    def planned(self, command):
-        """Return all that decides about the effect of a command, after its dry run."""
+    def situation(self):
+        """Return the machines and the inventory, without the ports that each cluster draws."""
         machine_at = {self.address(name): name for name in self.machines}
         units = [
             (name, self.runs(name), *(machine_at[peer.partition(":")[2]] for peer in machine.peers))
@@ -197,11 +197,15 @@ class AprilMachines(Machines, ReadmePlays):
         ]
         entries = sorted(self.entries.values())
         dead = [entry.id for entry in entries if self.machines[entry.machine].is_dead]
+        return *units, *entries, *dead, *self.outside.items()
+
+    def planned(self, command):
+        """Return what a command would do, after its dry run."""
         plan = self.last.results.get("aether__plan", {}).get("plan")
         if not plan:
-            return *units, *entries, *dead, command
+            return command
         steps = [(s["node"], s["action"], s["former"] == s["release"]) for s in plan["steps"]]
-        return *units, *entries, *dead, *steps, tuple(plan["members"]), self._old_machine
+        return *steps, *plan["members"]
 
     def hosts(self):
         return [self._facts(name, entry) for name, entry in self.inventory.items()]

@@ -88,17 +88,23 @@ class Slip:
         self.edit(plays, self.concerned)
 
     def commands(self):
-        """Each playbook, with and without the options that a hurried reader would add."""
+        """Each playbook, with and without the options that a hurried reader would add.
+
+        A missing name is refused whatever the edit is. Only a change by one member is even.
+        """
         ids = ",".join(self.concerned)
         remove = f"remove_node -e aether_remove={ids}"
         replace = f"replace_node -e aether_replace={self.concerned[-1]}"
         without_names = ("remove_node", "replace_node") if self.edit is unchanged else ()
+        allowing_even = [
+            "add_node -e aether_allow_even=true",
+            f"{remove} -e aether_remove_dead=true -e aether_allow_even=true",
+        ]
         return [
             *without_names,
-            *("status", "site", "deploy", "rolling_restart", "upgrade"),
-            *("add_node", "add_node -e aether_allow_even=true"),
+            *(allowing_even if self.count == 1 else ()),
+            *("status", "site", "deploy", "rolling_restart", "upgrade", "add_node"),
             *(remove, f"{remove} -e aether_remove_dead=true"),
-            f"{remove} -e aether_remove_dead=true -e aether_allow_even=true",
             *(replace, f"{replace} -e aether_confirm_dead={ids}"),
         ]
 

@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import re
 from contextlib import closing
+from functools import partial
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
@@ -98,10 +99,7 @@ def check_options(plays, slip, command, refusal):
 
 
 class Table:
-    """Makes each slip anew only after a command has changed the cluster.
-
-    ``further_commands``: how many follow an accepted one, by all that decides about it.
-    """
+    """Makes each slip anew only after a command has changed the cluster."""
 
     def __init__(self, kind, folders, patches):
         self.kind = kind
@@ -125,6 +123,14 @@ class Table:
         for name in self.plays.machines.keys() - machines.keys():
             del self.plays.machines[name]
         return self.plays
+
+    def once(self, what, count_commands, most):
+        """Count the commands that follow ``what``, unless a case has done so in this situation."""
+        key = self.plays.situation(), what
+        if key not in self.further_commands:
+            self.further_commands[key] = count_commands()
+        assert self.further_commands[key] <= most, f"Too many commands follow {what}."
+        return self.further_commands[key]
 
     def carry_out(self, command):
         """Run a command that its dry run has accepted."""
@@ -171,21 +177,18 @@ def commands_until_healthy(table, slip, operator, command, left):
         print(f"{command}: accepted")
         return commands_after_success(table, slip, operator, command, left)
     assert plays.running_ids() == running, "The advice has cost a member."
-    return 1 + commands_until_healthy(table, slip, operator, advised, left - 1)
+    follow = partial(commands_until_healthy, table, slip, operator, advised, left - 1)
+    return 1 + table.once((str(slip), advised), follow, left - 1)
 
 
 def commands_after_success(table, slip, operator, command, left):
-    plays = table.plays
-    key = plays.planned(command)
-    if key in table.further_commands:
-        assert table.further_commands[key] <= left
-        return table.further_commands[key]
-    table.carry_out(command)
-    if removed := re.search(r"aether_remove=(\S+)", command):
-        operator.take_out(removed[1].replace(",", ", "))  # as the last line says
-    count = commands_until_healthy(table, slip, operator, "status", left)
-    table.further_commands[key] = count
-    return count
+    def carry_out():
+        table.carry_out(command)
+        if removed := re.search(r"aether_remove=(\S+)", command):
+            operator.take_out(removed[1].replace(",", ", "))  # as the last line says
+        return commands_until_healthy(table, slip, operator, "status", left)
+
+    return table.once(table.plays.planned(command), carry_out, left)
 
 
 CASES = [(slip, command) for slip in SLIPS for command in slip.commands()]
