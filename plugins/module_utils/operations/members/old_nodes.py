@@ -72,6 +72,9 @@ def running_elsewhere(
     """Refuse a change beside such members, unless it stops the old node itself."""
     answering = [view.id for view in at_former_addresses if view.answers]
     nodes = old_nodes(look, hosts, answering)
+    if want.change == "full_restart" and (want.recover or want.gone):
+        # A survivor may stay connected to dead nodes for good, so only an answer counts.
+        nodes = [node for node in nodes if node in answering]
     if want.replace in look.absent_running and _new_hosts(look, hosts):
         nodes.append(want.replace)
     if not nodes or (want.to_fence and nodes == [want.replace]):
@@ -90,6 +93,8 @@ def way_to_move(nodes: Sequence[str], look: Look, hosts: Sequence[Host]) -> ToFi
         f"{', '.join(nodes)} still runs on its previous host{place}, or died there less than two"
         " minutes ago. Two nodes with one id must never run."
     ]
+    if not look.holds("majority"):
+        sentences.append("If those hosts are gone for good, run recover.")
     new = _new_hosts(look, hosts)
     others = [other for other in look.ids if other not in (*nodes, *new)]
     down = [other for other in (*others, *look.absent) if not _is_connected(look, other)]
@@ -132,8 +137,7 @@ def _new_hosts(look: Look, hosts: Sequence[Host]) -> list[str]:
 def _former_address(node: str, hosts: Sequence[Host]) -> str:
     """Return it from the peer lists on the hosts. Empty if they do not show it."""
     sockets = {host.socket for host in hosts}
-    entries = [entry.split(":") for host in hosts for entry in host.state.peers]
-    addresses = [
-        entry[1] for entry in entries if entry[0] == node and ":".join(entry[1:]) not in sockets
-    ]
+    entries = [entry.partition(":") for host in hosts for entry in host.state.peers]
+    places = [place for member, _, place in entries if member == node and ":" in place]
+    addresses = [place.partition(":")[0] for place in places if place not in sockets]
     return next(iter(addresses), "")

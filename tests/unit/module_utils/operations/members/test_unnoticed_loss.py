@@ -68,3 +68,12 @@ def test_the_probe_reaches_four_lost_members_of_seven():
         with closing(Client([endpoint])) as client:
             v1.make_it_send(client, endpoint)
         assert all(seven.nodes["n7"].links[node].full_since for node in lost)
+
+
+def test_a_recovery_on_new_hosts_does_not_take_dead_connections_for_nodes(three):
+    for node in LOST:
+        three.kill(node)
+    hosts = [*(host(three, node, active=False) for node in LOST), host(three, "n3", THREE)]
+    plan = run(plan_info, three, ids=THREE, hosts=hosts, change="full_restart", recover=True)
+    assert three.connected("n3") > 0
+    assert [step["node"] for step in plan["plan"]["steps"]] == THREE
