@@ -77,6 +77,12 @@ class Slip:
         return self.members[-self.count :]
 
     @property
+    def is_rare(self):
+        """Whether it combines two edits in a cluster of five."""
+        is_double = (self.edit, self.count) in ((new_address, 2), (new_name_and_address, 1))
+        return is_double and self.size > 3
+
+    @property
     def down(self):
         if self.state == RUNS:
             return []

@@ -191,14 +191,20 @@ def commands_after_success(table, slip, operator, command, left):
     return table.once(table.plays.planned(command), carry_out, left)
 
 
-CASES = [(slip, command) for slip in SLIPS for command in slip.commands()]
+def cases(without=()):
+    return [
+        pytest.param(slip, command, marks=[pytest.mark.slow] if slip.is_rare else [])
+        for slip in SLIPS
+        for command in slip.commands()
+        if command not in without
+    ]
 
 
 def name_of(value):
     return str(value).replace(" -e aether_", " ")
 
 
-@pytest.mark.parametrize(("slip", "command"), CASES, ids=name_of)
+@pytest.mark.parametrize(("slip", "command"), cases(), ids=name_of)
 def test_the_advice_leads_to_a_healthy_cluster(tables, slip, command):
     table = tables[0]
     plays = table.after(slip)
@@ -206,10 +212,7 @@ def test_the_advice_leads_to_a_healthy_cluster(tables, slip, command):
 
 
 # Rc4Machines has no disks for a deployment, and ``status`` changes nothing.
-OF_RC4 = [case for case in CASES if case[1] not in ("deploy", "status")]
-
-
-@pytest.mark.parametrize(("slip", "command"), OF_RC4, ids=name_of)
+@pytest.mark.parametrize(("slip", "command"), cases(without=("deploy", "status")), ids=name_of)
 def test_a_slip_does_no_harm_on_rc4(tables, slip, command):
     table = tables[1]
     plays = table.after(slip)
