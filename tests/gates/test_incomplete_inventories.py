@@ -60,3 +60,17 @@ def test_dead_members_leave_although_the_inventory_lacks_them(hosts):
     assert run.code == 0
     assert run.started == ["n1"]
     assert "Changed: removed n4, n5; restarted n1." in run.output
+
+
+def test_members_that_were_deleted_too_early_are_removed_as_the_refusal_says(five):
+    deleted = {name: five.host_variables.pop(name) for name in ("n4", "n5")}
+    removal = ["pragmatica.aether.remove_node", "-e", "aether_remove=n4,n5 aether_yes=true"]
+    refused = five.run(*removal, "-e", "aether_remove_dead=true")
+    message = " ".join(refused.failures[0].message.split())
+    assert "Do not stop it" in message
+    assert "Put n4, n5 back into aether_nodes" in message
+
+    five.host_variables.update(deleted)
+    run = five.run(*removal)
+    assert run.code == 0
+    assert "Changed: removed n4, n5" in run.output
