@@ -49,7 +49,7 @@ def test_renamed_and_swapped_hosts_are_explained(lab):
     ids = {"n1": "web1", "n2": "n3", "n3": "n2"}
     for play in ("status", "site"):
         text = said(lab.play(play, THREE, ok=play == "status", ids=ids))
-        assert "set aether_node_id of n1 to n1" in text and "expects n2 on n3" in text, text
+        assert "set aether_node_id of n1 to n1" in text and "n2 and n3 are swapped" in text, text
         assert not MISLEADING.search(text), text
 
 

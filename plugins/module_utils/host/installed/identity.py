@@ -70,7 +70,7 @@ def _of_a_members_id(own: Identity, original: Identity) -> str:
         return f"{own.host} and {original.host} are one machine. Correct the address of {own.host}."
     if original.installed == own.wanted:
         names = " and ".join(sorted([own.host, original.host]))
-        return f"The addresses of {names} are swapped in the inventory. Swap them back."
+        return f"The addresses or ids of {names} are swapped in the inventory. Swap them back."
     is_there = original.installed == original.wanted
     if is_there and (original.is_active or not own.is_active):
         return (
