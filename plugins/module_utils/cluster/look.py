@@ -122,12 +122,16 @@ class Look:
         """For each member that answers, the peer list that it shows, sorted."""
         return {v.id: sorted(v.core_nodes) for v in self.answering}
 
+    @property
+    def in_peer_lists(self) -> frozenset[str]:
+        """The members that any of these lists names."""
+        return frozenset[str]().union(*self.peer_lists.values())
+
     @cached_property
     def absent(self) -> tuple[str, ...]:
         """Members that the peer lists name, and the inventory lacks. Nobody asks them."""
-        named = frozenset[str]().union(*self.peer_lists.values())
         answered = {view.node_id for view in self.views}  # under another name in the inventory
-        return tuple(sorted(named - self.listed - answered))
+        return tuple(sorted(self.in_peer_lists - self.listed - answered))
 
     @cached_property
     def absent_running(self) -> tuple[str, ...]:

@@ -23,6 +23,7 @@ from ..basics.waiting import Waited
 from .blueprints import Blueprint, Document, Slice
 from .look import NO_VIEW, Layout, Look
 from .model import ACTIVE, View
+from .refusals import ASK_STATUS
 from .report import short, some
 
 # Code of a refusal -> the option that overrides it.
@@ -331,7 +332,7 @@ def _unplaceable(seen: Layout, entry: Slice, away: Sequence[str]) -> Finding:
     lack = f"{entry.artifact} needs a node on duty for each of {entry.instances} instances"
     sentences = [f"{lack}, and there are {room}."]
     if away:
-        sentences.append(f"{', and '.join(away)}. Run status, which prints the command that helps.")
+        sentences.append(f"{', and '.join(away)}. {ASK_STATUS}")
     if (too_many := entry.instances - room - len(away)) > 0:
         sentences.append(f"You need to increase slice capacity by {too_many} (playbook add_node).")
     return Finding("unplaceable", " ".join(sentences))

@@ -15,7 +15,7 @@ from ansible import constants as C
 from ...module_utils.basics.causes import once_each
 from ...module_utils.basics.errors import with_code
 from ...module_utils.cluster.placement import vanished
-from ...module_utils.cluster.refusals import found
+from ...module_utils.cluster.refusals import ASK_STATUS, found
 from ...module_utils.cluster.report import short
 from ...module_utils.operations.applications.counts import NO_CHANGE
 from ...module_utils.operations.repair_log import RepairLog
@@ -127,7 +127,7 @@ def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:
         lines = [
             "Requests or messages do not reach every slice:",
             *(f"- {sentence}" for sentence in (*lost_routes, *repairs(run))),
-            with_code("Run status, which prints the command that helps.", "lost_routes"),
+            with_code(ASK_STATUS, "lost_routes"),
         ]
     return "\n".join(lines)
 

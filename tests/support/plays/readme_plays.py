@@ -123,16 +123,21 @@ class ReadmePlays(April):
         runs = {"release": OLDER, "running_jar": f"/opt/aether/releases/{OLDER}/aether-node.jar"}
         self.drift = dict.fromkeys(self.names, runs)
 
-    def lose_host(self, name):
-        """The member dies, and the inventory gives its id to an empty host with another address."""
+    def give_new_host(self, name):
+        """The inventory gives the member's id to an empty host with another address."""
         others = [other for other in self.names if other != name]
         self.drift = dict.fromkeys(others, {"peers": [host["peer"] for host in self.hosts()]})
-        self.cluster.kill(name)
+        self.drift[name] = {"active": False}
         self.cluster.add_member(name)
         del self.peers[name]
         shutil.rmtree(self.disks.folders[name].data)
         self.jar_on(name).parent.mkdir(parents=True)
-        for other in others:
+
+    def lose_host(self, name):
+        """The member dies, and gets a new host."""
+        self.cluster.kill(name)
+        self.give_new_host(name)
+        for other in sorted(set(self.names) - {name}):
             self.cluster.wait(lambda n=other: name not in self.cluster.nodes[n].links, "the loss")
 
     def hosts(self):

@@ -426,7 +426,7 @@ def unlisted_members(session: Session) -> list[Finding]:
     if session.disks is None or not session.disks.is_whole_cluster:
         return []
     look = session.last
-    in_lists = set[str]().union(*look.peer_lists.values()) - look.listed
+    in_lists = look.in_peer_lists - look.listed
     connected = set[str]().union(*(view.peers for view in look.answering))
     strangers = connected.difference(look.ids, in_lists, session.disks.folders)
     return not_in_inventory(look, in_lists) + refusals_for(connected_stranger=sorted(strangers))

@@ -30,6 +30,14 @@ def with_next_leader(session: Session, look: Look, replaced: str) -> Look:
     return replace(look, views=tuple(views))
 
 
+def its_stop(look: Look, replaced: str, steps: Sequence[Step]) -> Step:
+    """Describe the stop on the old host, which comes before these steps."""
+    running = tuple(sorted({replaced, *look.with_state}))
+    reason = f"{replaced} stops for good on its old host, before its successor starts."
+    numbers = steps[0].numbers
+    return Step(replaced, "stop", running, reason, drain=True, running=running, numbers=numbers)
+
+
 def after_its_stop(steps: Sequence[Step]) -> tuple[Step, ...]:
     """Count that stop as the first step: check mode compares only the first with the cluster."""
     return tuple(replace(step, number=step.number + 1, count=step.count + 1) for step in steps)

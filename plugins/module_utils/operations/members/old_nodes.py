@@ -130,7 +130,7 @@ def _is_connected(look: Look, node: str) -> bool:
 
 
 def _new_hosts(look: Look, hosts: Sequence[Host]) -> list[str]:
-    members = frozenset[str]().union(*look.peer_lists.values())
+    members = look.in_peer_lists
     return [host.id for host in hosts if members and host.id not in members and not host.retired]
 
 

@@ -41,7 +41,7 @@ from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
 from .hung_nodes import safe_to_stop, stopped_first
 from .later_refusals import refused_later
-from .old_member import after_its_stop, with_next_leader
+from .old_member import after_its_stop, its_stop, with_next_leader
 from .old_nodes import running_elsewhere
 from .other_releases import later_releases, other_releases
 from .plan_checks import (
@@ -286,7 +286,9 @@ def _as_data(
     loads: Sequence[Load] = (),
 ) -> Data:
     """The plan as roles and filters read it."""
-    summary = plan.summary() + effect_on_clients(session, plan, hosts)
+    old_stops = [its_stop(look, want.replace, plan.steps)] if want.to_fence and plan.steps else []
+    summary = plan.summary() + [stop.reason for stop in old_stops]
+    summary += effect_on_clients(session, plan, hosts, old_stops)
     summary += ended_drains(look, plan.steps, want.remove)
     if not plan.anew:
         cpus = [load.cpu for load in loads if load.cpu is not None]

@@ -33,8 +33,13 @@ NO_KEEPERS = "Without keepers there is no /ready for load balancers. Use keepers
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
-def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> list[str]:
-    """Lines for a plan in which members stop one at a time."""
+def effect_on_clients(
+    session: Session, plan: Plan, hosts: Sequence[Host], old_stops: Sequence[Step] = ()
+) -> list[str]:
+    """Lines for a plan in which members stop one at a time.
+
+    ``old_stops``: the stop of a member on a host outside of the group, before the plan's steps.
+    """
     stops = {s.node for s in plan.steps if s.action in ("restart", "stop") and s.node in s.running}
     new = {step.node for step in plan.steps if step.new}  # their keepers do not run yet
     stopping = [host for host in hosts if host.id in stops - new]
@@ -43,7 +48,7 @@ def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> li
     if not all(host.graceful for host in stopping):
         return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
     has_keepers = all(host.has_keeper for host in stopping)
-    lines = _about_drains(session, plan.steps, hosts, has_keepers)
+    lines = _about_drains(session, plan.steps, old_stops, hosts, has_keepers)
     if not has_keepers:
         return [*lines, NO_KEEPERS]
     lines += _about_health_checks(session, stopping)
@@ -51,10 +56,16 @@ def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> li
 
 
 def _about_drains(
-    session: Session, steps: Sequence[Step], hosts: Sequence[Host], has_keepers: bool
+    session: Session,
+    steps: Sequence[Step],
+    old_stops: Sequence[Step],
+    hosts: Sequence[Host],
+    has_keepers: bool,
 ) -> list[str]:
     """Say which members are drained, and which slices that can start a second time."""
-    undrained = session.generation.members.undrained_stops(session, steps, hosts)
+    predict = session.generation.members.undrained_stops
+    undrained = predict(session, old_stops, hosts) if old_stops else {}
+    undrained.update(predict(session, steps, hosts))
     undrained.update({step.node: True for step in steps if step.skips_drain})
     certain = [member for member in undrained if undrained[member]]
     possible = [member for member in undrained if not undrained[member]]

@@ -16,6 +16,7 @@ from dataclasses import replace
 
 from ....cluster.host import Host
 from ....cluster.look import Look
+from ....cluster.model import ON_DUTY
 from ....cluster.plan import Step
 from ....cluster.routes import Routing
 from ....cluster.serving_capacity import restores_counts
@@ -43,11 +44,13 @@ def undrained_stops(
     for step, counts in _lower_counts(look, steps):
         if step.node in must_drain:
             continue
-        is_first = step is steps[0]
-        planner = tables.planner() if is_first else _at_best(tables.planner(), step, counts)
+        # Nobody asks a member on a host outside of the group for its table.
+        knows_tables = step is steps[0] and step.node in look.with_state
+        planner = tables.planner() if knows_tables else _at_best(tables.planner(), step, counts)
+        is_sure_to_lower = _always_lowers if knows_tables else _is_harmless
         if not planner.can_lower_together(counts):
             stops[step.node] = True
-        elif not (_always_lowers(planner, counts) if is_first else _is_harmless(planner, counts)):
+        elif not is_sure_to_lower(planner, counts):
             stops.setdefault(step.node, False)
     if _may_lack_room(look, steps, hosts, tables):
         for step in steps:
@@ -71,6 +74,8 @@ def _lower_counts(look: Look, steps: Sequence[Step]) -> Iterator[tuple[Step, dic
     counts: dict[str, int] = {}
     off_duty = set(look.layout.states) - look.layout.on_duty
     for step in steps:
+        if step.action == "stop" and look.layout.states.get(step.node) == ON_DUTY:
+            off_duty.discard(step.node)  # on an old host it only seems silent
         usual = {artifact: count for artifact, (count, _minimum) in step.numbers.items()}
         if step.most_instances:  # a removal lowers the counts before its first step
             usual = {artifact: min(count, step.most_instances) for artifact, count in usual.items()}

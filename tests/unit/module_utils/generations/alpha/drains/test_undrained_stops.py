@@ -104,6 +104,18 @@ def test_an_undrained_step_keeps_the_room_that_the_old_member_has_made(tmp_path,
         assert not [line for line in said if "was autoscaled" in line]
 
 
+@pytest.mark.parametrize(
+    ("others", "verb"), [({}, "may"), ({"posts": 3, "tax": 3}, "will")], ids=["two", "four"]
+)
+def test_the_plan_of_a_move_names_the_stop_on_the_old_host(tmp_path, others, verb):
+    with readme_plays(tmp_path) as plays:
+        deploy_beside_shop(plays, **others)
+        plays.give_new_host("n3")
+        plays.change("replace", dry=True, replace="n3", confirmed_dead=["n3"], to_fence=True)
+        assert "n3 stops for good on its old host" in plays.last.summary
+        assert "n3" in getattr(planned_undrained(plays.last.summary), verb)
+
+
 @pytest.mark.parametrize("dead", ["n2", pytest.param("n1", marks=pytest.mark.slow)])
 def test_a_replacement_names_both_restarts_and_the_single_instance(tmp_path, dead):
     with readme_plays(tmp_path) as plays:
