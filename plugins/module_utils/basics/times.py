@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import calendar
 import time
+from functools import lru_cache
 
 FORM = "%Y-%m-%dT%H:%M:%SZ"
 
@@ -22,6 +23,7 @@ def stamp() -> str:
     return utc().replace("-", "").replace(":", "")
 
 
+@lru_cache(maxsize=1000)  # each poll of a wait reads the same events again
 def seconds_of(text: str) -> int:
     """The opposite of ``utc``. Raises ValueError."""
     return calendar.timegm(time.strptime(text, FORM))
