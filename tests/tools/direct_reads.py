@@ -10,6 +10,7 @@ requests to nodes that are down, hang or are slow still take the real connection
 
 from __future__ import annotations
 
+import sys
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -26,7 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.exchange imp
 )
 from simnode.http import Request, Response, answer_at_once
 from simnode.testing import SimCluster
-from virtual_waits import CLOCK
+from virtual_waits import CLOCK, ThreadsOnDemand
 
 LOOPBACK = "127.0.0.1"
 # Seconds. A loop that asks without a pause must let time pass. And a real leader reacts to a write
@@ -77,6 +78,7 @@ def connect_client(patch: pytest.MonkeyPatch, client_class: Any = Client) -> Non
         return DirectConnections(partial(real, client, url))
 
     patch.setattr(client_class, "_connections_to", connections_to)
+    patch.setattr(sys.modules[client_class.__module__], "ThreadPoolExecutor", ThreadsOnDemand)
 
 
 def connect_tests(patch: pytest.MonkeyPatch) -> None:

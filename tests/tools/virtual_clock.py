@@ -36,6 +36,7 @@ class Participant:
 
     def __init__(self) -> None:
         self.is_ready: Callable[[], object] = never
+        self.before_waiting: list[Callable[[], None]] = []  # each is called once
         self.deadline = 0.0
         self.was_ready = False
         self.must_end = False
@@ -85,6 +86,10 @@ class VirtualClock:
         me = self.own.participant
         if me.must_end:
             raise Ended
+        if timeout != 0 and me.before_waiting:
+            due, me.before_waiting = me.before_waiting, []
+            for function in due:
+                function()
         me.is_ready = is_ready
         me.deadline = math.inf if timeout is None else self.now + timeout
         self._waiting.append(me)

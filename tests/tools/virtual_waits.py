@@ -25,6 +25,7 @@ from _thread import allocate_lock
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from subprocess import Popen, TimeoutExpired
+from types import SimpleNamespace
 
 import pytest
 from virtual_clock import Ended, Participant, VirtualClock, never
@@ -169,6 +170,41 @@ def _join(real, thread, timeout=None):
 @replaces(threading.Thread, "is_alive")
 def _is_alive(real, thread):
     return not thread.participant.has_ended if hasattr(thread, "participant") else real(thread)
+
+
+class ThreadsOnDemand(concurrent.futures.thread.ThreadPoolExecutor):
+    """The caller does a job when it asks for its result. If one has to wait, the others start.
+
+    Most answers come at once, and threads would be a quarter of their cost.
+    """
+
+    def __init__(self, max_workers):
+        super().__init__(max_workers)
+        self._unstarted = []
+        self._futures = {}
+
+    def submit(self, *call):
+        if CLOCK.own.participant is None:
+            return super().submit(*call)
+        job = functools.partial(*call)
+        self._unstarted.append(job)
+        return SimpleNamespace(result=functools.partial(self._result_of, job))
+
+    def shutdown(self, wait=True):
+        self._start_threads()  # after an error, the other jobs still run
+        super().shutdown(wait)
+
+    def _result_of(self, job):
+        if job in self._futures:
+            return self._futures[job].result()
+        self._unstarted.remove(job)
+        CLOCK.own.participant.before_waiting.append(self._start_threads)
+        return job()
+
+    def _start_threads(self):
+        while self._unstarted:
+            job = self._unstarted.pop(0)
+            self._futures[job] = super().submit(job)
 
 
 # --- sockets ---
