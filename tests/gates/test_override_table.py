@@ -10,55 +10,32 @@ A row prepares the hosts, and returns the variables of its playbook. A new overr
 from __future__ import annotations
 
 import json
-import re
 import shutil
 from collections.abc import Callable
 from contextlib import closing
 from dataclasses import dataclass
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    predictions,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import gathered
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.layout import folder_ending
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.lineage import version_from
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from local_hosts import LocalHosts
 from simnode.testing import free_ports
 from support.clusters.routed import artifact, blueprint
+from support.files.python_tools import ROOT
 from support.files.slice_jars import slice_jar
 from support.files.stored_states import STORED
 from support.plays.gate_checks import OTHER_HEAP, active_instances
+from support.plays.overrides import OVERRIDES, trials
 
 CART = artifact("cart")
 FIRST_STEP = "End the run at its first step"
 STATE = STORED / "latest" / "keeper"
 VERSION = version_from(json.loads((STATE / "manifest.json").read_text(encoding="utf-8")))
 SAVED = f"/var/lib/aether-state/aether{folder_ending(VERSION)}"
-# All other overrides are true or false. closed_route would be a second way to lift that refusal.
-VALUES = {
-    "aether_confirm_dead": "n3",
-    "aether_deploy_allow": [code for code in predictions.PREDICTIONS if code != "closed_route"],
-    "aether_drain_allow": ["only_instance"],
-    "aether_preflight_accept": ["size"],
-    "aether_state_allow": list(gathered.ALLOWABLE),
-}
-# Switches that are off by default, and choose a way instead of lifting a refusal.
-NO_OVERRIDES = {
-    *("aether_graceful", "aether_keep_lists", "aether_keep_source", "aether_recover"),
-    *("aether_rollback", "aether_rollback_on_failure", "aether_stop_before_switch"),
-    *("aether_tls", "aether_upgrade_packages", "aether_use_proxy"),
-}
-# These hosts cannot run what they are for. Only unit tests show their refusals.
-WITHOUT_ROW = {
-    "aether_adopt_accept",  # a node that was installed by hand
-    "aether_repeated_replacements",  # 1.0.0-rc4
-}
-# These cannot stand beside every row.
-NEVER_OTHERS = {
-    "aether_confirm_dead",  # refused for a member that runs, and else it says aether_remove_dead
-    "aether_state_discard",  # restore_state would restore nothing
+# These hosts cannot run what they are for, so their rows are tests on sandbox hosts.
+ON_SANDBOX_HOSTS = {
+    "aether_adopt_accept": "tests/plays/test_adopt.py",
+    "aether_repeated_replacements": "tests/plays/test_plays_on_rc4.py",
 }
 TO_TWO_MEMBERS = {
     "aether_remove": "n3",
@@ -319,19 +296,17 @@ LOSSES = [
         lambda hosts: hosts["n2"].path(f"{SAVED}/discarded").exists(),
     ),
 ]
-OVERRIDES = {row.variable: VALUES.get(row.variable, True) for row in (*REFUSALS, *LOSSES)}
 
 
 def run(hosts, playbook, variables, *words):
     return hosts.run(f"pragmatica.aether.{playbook}", "-e", json.dumps(variables), *words)
 
 
-def trials(row, hosts):
+def prepared(row, hosts):
     """Prepare the row. Returns its variables alone, with all other overrides, and with its own."""
     hosts.variables.pop(row.variable, None)
     given = {name: value for name, value in row.prepare(hosts).items() if name != row.variable}
-    others = {name: OVERRIDES[name] for name in OVERRIDES.keys() - {row.variable} - NEVER_OTHERS}
-    return given, {**others, **given}, {**given, row.variable: OVERRIDES[row.variable]}
+    return trials(row.variable, given)
 
 
 @pytest.mark.overrides
@@ -341,7 +316,7 @@ def test_only_its_override_lifts_a_refusal(row, tmp_path):
         words = [] if row.has_cluster else ["--check"]
         if row.has_cluster:
             hosts.form()
-        alone, with_others, with_own = trials(row, hosts)
+        alone, with_others, with_own = prepared(row, hosts)
         for variables in (alone, with_others):
             refused = run(hosts, row.playbook, variables, *words)
             assert refused.code != 0, variables
@@ -356,15 +331,14 @@ def test_only_its_override_lifts_a_refusal(row, tmp_path):
 @pytest.mark.parametrize("trial", range(3), ids=["alone", "with_others", "with_own"])
 @pytest.mark.parametrize("row", LOSSES, ids=str)
 def test_only_its_override_allows_a_loss(row, trial, hosts):
-    variables = trials(row, hosts)[trial]
+    variables = prepared(row, hosts)[trial]
     assert not row.is_lost(hosts)
     assert run(hosts, row.playbook, variables).code == 0
     assert row.is_lost(hosts) == (row.variable in variables)
 
 
 def test_each_override_has_a_row():
-    """A variable counts as one if it is a switch that is off by default, or by its name."""
-    declared = {name: spec for name, spec in options().items() if name.startswith("aether_")}
-    switches = {name for name, spec in declared.items() if spec.get("default") is False}
-    named = set(filter(re.compile("allow|accept|confirm|force|ignore|overwrite").search, declared))
-    assert (switches | named) - NO_OVERRIDES - WITHOUT_ROW == set(OVERRIDES)
+    rows = {row.variable for row in (*REFUSALS, *LOSSES)}
+    assert rows | set(ON_SANDBOX_HOSTS) == set(OVERRIDES)
+    for variable, file in ON_SANDBOX_HOSTS.items():
+        assert f'"{variable}"' in (ROOT / file).read_text(encoding="utf-8")

@@ -12,6 +12,7 @@ import pytest
 from example_shop import build_shop
 from inventories import make_untidy
 from lab import BLUEPRINT, Lab, slice_jar
+from support.plays.overrides import check_on_sandbox_hosts
 
 THREE = ["n1", "n2", "n3"]
 LIBRARY = "org/example/money/2.0.0/money-2.0.0.jar"
@@ -46,6 +47,8 @@ def test_adopt(lab, play):
     assert by_hand.PASSWORD not in refused.output
     assert refused.changes == []
     play.options = by_hand.paste(lab, refused.output)
+    row = ("aether_adopt_accept", "adopt", "would_change")
+    check_on_sandbox_hosts(lab, *row, *play.options, aether_heap="200m")
     with lab.witness() as witness:
         play.works(THREE)
     lab.judge(witness)

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from lab_rc4 import Rc4Lab
+from support.plays.overrides import check_on_sandbox_hosts
 
 THREE = ["n1", "n2", "n3"]
 
@@ -15,6 +16,8 @@ def test_a_cluster_forms_and_forms_anew_with_its_application(tmp_path):
     with Rc4Lab("t-rc4", THREE, tmp_path) as lab, lab.watched() as witness:
         lab.variables["aether_keeper"] = False
         lab.play("site")
+        row = ("aether_repeated_replacements", "rolling_restart", "one_replacement")
+        check_on_sandbox_hosts(lab, *row, aether_heap="200m")
         lab.more["ANSIBLE_PIPELINING"] = "false"  # as without an ansible.cfg
         lab.release_shop(THREE)
         with witness.excusing("full_restart"):
