@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import contextlib
 import random
+import time
+import zipfile
 from types import SimpleNamespace
 
 import pytest
@@ -34,7 +36,9 @@ ROLE_QUESTION = "POST /api/logging/levels"
 
 
 @pytest.fixture(autouse=True)
-def repeatable_names(monkeypatch):
+def repeatable_uploads(monkeypatch):
+    """The name and the bytes of an upload choose its owners, and a ZIP holds the time."""
+    monkeypatch.setattr(zipfile, "time", SimpleNamespace(time=lambda: 1e9, localtime=time.gmtime))
     monkeypatch.setattr(applying, "os", SimpleNamespace(urandom=random.Random(1).randbytes))
 
 
