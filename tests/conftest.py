@@ -42,6 +42,14 @@ def pytest_addoption(parser):
     parser.addoption("--kept", type=Path, help="keep here which files have passed, and run those no more")
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_cmdline_main(config):
+    """A pytest without files uses all cores, unless -n says otherwise."""
+    is_whole_run = config.args_source != config.ArgsSource.ARGS and not hasattr(config, "workerinput")
+    if is_whole_run and config.option.numprocesses is None:
+        config.option.numprocesses = "logical"
+
+
 def pytest_configure(config):
     from compiled_code import keep_compiled_code
 

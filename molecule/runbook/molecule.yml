@@ -27,6 +27,12 @@ provisioner:
         aether_slice_instances: 80%
         aether_yes: true
 scenario:
+  converge_sequence:  # the main job, which bin/test runs
+    - create
+    - prepare
+    - converge
+    - idempotence
+    - verify tests/added
   test_sequence:
     - destroy
     - create

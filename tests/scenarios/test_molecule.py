@@ -25,7 +25,7 @@ TIME_FACTOR = 0.2
 pytestmark = pytest.mark.timeout(4 * 3600)  # one test runs up to ten playbooks
 
 
-def molecule_test(scenario: str, folder: Path, *options: str) -> Iterator[str]:
+def molecule(scenario: str, folder: Path, *command: str) -> Iterator[str]:
     """Yields the lines of its output as they come, and checks that it succeeds."""
     environment = dict(
         os.environ,
@@ -41,7 +41,7 @@ def molecule_test(scenario: str, folder: Path, *options: str) -> Iterator[str]:
     environment.pop("ANSIBLE_CONFIG", None)
     lines = []
     with subprocess.Popen(
-        ["molecule", "-c", ".config/molecule/config.yml", "test", "-s", scenario, *options],
+        ["molecule", "-c", ".config/molecule/config.yml", *command, "-s", scenario],
         cwd=ROOT,
         env=environment,
         stdin=subprocess.DEVNULL,
@@ -65,20 +65,31 @@ def pool(scenario):
     hosts.down()
 
 
-@pytest.mark.parametrize("scenario", ["runbook"])
-def test_the_main_job(scenario, pool, tmp_path):
+def check_runbook(pool, folder, *command, verifications):
     """A witness watches the majority from the deployment on."""
-    with closing(molecule_test(scenario, tmp_path, "--destroy=never")) as output:
+    with closing(molecule("runbook", folder, *command)) as output:
         assert any("PLAY [Build the application]" in line for line in output)
         urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts()}
         baseline = ["n1", "n2", "n3"]
         with Sampler(urls, baseline=baseline, time_factor=TIME_FACTOR, patient=True) as witness:
             text = "".join(output)
-    assert len(re.findall(r"\d+ passed", text)) == 4, "Molecule skips tests that it cannot find"
+    passed = re.findall(r"\d+ passed", text)
+    assert len(passed) == verifications, "Molecule skips tests that it cannot find"
     assert witness.report["majority_kept"], witness.table()
+
+
+@pytest.mark.parametrize("scenario", ["runbook"])
+def test_the_main_job(scenario, pool, tmp_path):
+    """The runbook up to the end of add_node."""
+    check_runbook(pool, tmp_path, "converge", verifications=1)
+
+
+@pytest.mark.parametrize("scenario", ["runbook"])
+def test_the_whole_runbook(scenario, pool, tmp_path):
+    check_runbook(pool, tmp_path, "test", "--destroy=never", verifications=4)
 
 
 @pytest.mark.parametrize("scenario", sorted(SCENARIOS - {"runbook"}))
 def test_scenario(scenario, pool, tmp_path):
-    assert " passed" in "".join(molecule_test(scenario, tmp_path))
+    assert " passed" in "".join(molecule(scenario, tmp_path, "test"))
     assert not pool.exists

@@ -39,7 +39,9 @@ QUICKSTART = "tests/scenarios/test_quickstart_local.py"
 MAIN_JOB = f"{RUNBOOK} {QUICKSTART}" if why_no_sandbox() else RUNBOOK
 SWITCHOVER = "test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
 ROLES = "tests/scenarios/test_molecule.py::test_scenario[roles]"
-SCENARIOS = f"tests/scenarios --deselect={RUNBOOK} --deselect={ROLES} --ignore={QUICKSTART}"
+WHOLE = "tests/scenarios/test_molecule.py::test_the_whole_runbook"
+DESELECTED = f"--deselect={RUNBOOK} --deselect={WHOLE} --deselect={ROLES}"
+SCENARIOS = f"tests/scenarios {DESELECTED} --ignore={QUICKSTART}"
 
 
 def in_order(folder: str, names: str) -> list[str]:
@@ -86,7 +88,7 @@ PARTS = (
     Part(
         "tree",
         "ruff, mypy, and what must or must not be in the tree",
-        f"tests/tree --ignore={LINT} -m 'not slow'",
+        f"tests/tree --ignore={LINT} -m 'not slow and not lengthy'",
         always=True,
         beside=True,
     ),
@@ -102,10 +104,11 @@ PARTS = (
         "each safety condition is true and false, and gates fail on hosts that need no root",
         "tests/gates -m quick -n logical --dist=load",
         always=True,
+        beside=True,
     ),
     Part(
         "runbook",
-        "the scaling runbook: in Molecule on sandbox hosts, else as the quickstart",
+        "add_node, as in the scaling runbook: in Molecule, or without hosts as the quickstart",
         f"{MAIN_JOB} -v",
         always=True,
         settings=(RETRY_MARKED,),
@@ -124,8 +127,8 @@ PARTS = (
     ),
     Part(
         "lengthy",
-        "further unit tests, such as those of monitoring and of several slices",
-        f"{UNIT} tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
+        "the longer unit tests, such as those that move instances, and longer rules of the tree",
+        f"{UNIT} tests/tree tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
         beside=True,
     ),
     Part("ansible-lint", "its profile production", f"{LINT} -m 'not slow'", beside=True),
@@ -138,8 +141,8 @@ PARTS = (
     ),
     Part(
         "plays",
-        "the roles, disasters, and each playbook except the runbook's and switchover",
-        f"{ROLES} {' '.join(PLAYS)} -m 'not slow and not in_molecule' {ON_HOSTS}",
+        "the whole runbook, the roles, disasters, and each other playbook except switchover",
+        f"{WHOLE} {ROLES} {' '.join(PLAYS)} -m 'not slow and not in_molecule' {ON_HOSTS}",
         settings=(RETRY_MARKED,),
     ),
     Part(

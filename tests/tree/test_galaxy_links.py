@@ -48,6 +48,7 @@ def build_as_the_release_does(checkout):
     )
 
 
+@pytest.mark.lengthy
 def test_each_link_leads_to_its_file_at_the_tag(checkout):
     done = build_as_the_release_does(checkout)
     assert done.returncode == 0, done.stderr

@@ -94,7 +94,7 @@ def test_no_operation_tests_a_flag_of_a_generation():
     ],
 )
 def test_a_flag_would_be_found(condition):
-    assert flags_in(with_line("operations.routes", f"if {condition}: pass"))
+    assert flags_in({"operations.routes": f"if {condition}: pass"})
 
 
 def test_operations_have_no_import_cycle():
@@ -113,6 +113,7 @@ def test_a_cycle_would_be_found(module, line):
     assert module in import_cycle(with_line(module, line))
 
 
+@pytest.mark.lengthy
 def test_writing_to_a_plan_fails_the_type_checker(tmp_path):
     package = "ansible_collections.pragmatica.aether.plugins.module_utils"
     writes = [

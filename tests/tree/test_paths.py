@@ -63,6 +63,7 @@ def missing_paths(text, known):
             yield path
 
 
+@pytest.mark.lengthy
 def test_every_named_path_exists():
     names = tracked()
     known = ends_of(names)

@@ -13,6 +13,7 @@ import sys
 from itertools import product
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection import ModuleDocFragment
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import starts_at_once
@@ -136,6 +137,7 @@ def test_every_playbook_fails_without_the_cluster():
             assert first["ansible.builtin.import_playbook"] == needed, path.name
 
 
+@pytest.mark.lengthy
 def test_the_tarball_holds_what_a_user_needs_and_nothing_else(tmp_path):
     import tarfile
 

@@ -203,7 +203,7 @@ def test_progress_is_shown_while_only_a_silent_part_is_left(tmp_path, monkeypatc
 
     monkeypatch.setitem(runner["run_parts"].__globals__, "REPORTS", tmp_path)
     monkeypatch.setattr(subprocess, "run", silent_pytest)
-    runner["run_parts"]([part for part in runner["PARTS"] if part.name in ("tree", "gates")])
+    runner["run_parts"]([part for part in runner["PARTS"] if part.name in ("tree", "runbook")])
     shown = re.findall(r"^--- after (\d+) s: tree: 50%$", capsys.readouterr().out, re.M)
     moments = [0, *map(int, shown), 100]
     assert max(later - earlier for earlier, later in pairwise(moments)) <= 30

@@ -21,6 +21,7 @@ def names(answer):
     return [os.path.basename(path) for path in answer["changed_files"]]
 
 
+@pytest.mark.lengthy
 def test_a_random_value_alone_is_no_reason_to_write(machine):
     def changes(content):
         files = [machine.file("env", content, random_variable="CERTIFICATE")]
@@ -50,6 +51,7 @@ def test_a_unit_of_others_is_overwritten_only_on_request(machine):
     assert machine.read("unit") == ours
 
 
+@pytest.mark.lengthy
 def test_only_what_differs_is_written(machine):
     unit, toml = machine.file("unit", "a unit\n"), machine.file("toml", "a file\n", mode="0640")
     answer, asked = machine.run(files=[unit, toml], release="old", state="restarted", enabled=True)
@@ -101,6 +103,7 @@ def test_another_node_is_not_stopped(machine, runs, active, fails):
     assert not fails or "runs n2, not n3" in answer["msg"]
 
 
+@pytest.mark.lengthy
 def test_former_files_and_the_former_release_come_back(machine):
     old, fence = machine.file("unit", "old", mode="0600"), machine.file("fence", "closed")
     machine.run(files=[old, fence], release="old")
@@ -117,6 +120,7 @@ def test_former_files_and_the_former_release_come_back(machine):
     assert machine.run(former=True)[0]["changed_files"] == []
 
 
+@pytest.mark.lengthy
 def test_a_change_of_permissions_alone_replaces_no_content(machine):
     """What an earlier change replaced must not come back then."""
     machine.run(files=[machine.file("unit", "first")])
@@ -128,6 +132,7 @@ def test_a_change_of_permissions_alone_replaces_no_content(machine):
     assert names(answer) == ["unit"] and machine.read("unit") == "second"
 
 
+@pytest.mark.lengthy
 def test_own_lines_of_a_shared_file_stay(machine):
     path = machine.folder / "env"
 
@@ -218,6 +223,7 @@ def test_a_node_gets_no_maven_repository_that_its_service_cannot_see(machine, mo
     assert not (machine.folder / "data" / "repository").is_symlink()
 
 
+@pytest.mark.lengthy
 def test_files_of_a_stopped_service_go_after_the_stop(machine):
     """Nothing of them can come back."""
     machine.systemd(ActiveState="active", UnitFileState="enabled")

@@ -90,6 +90,7 @@ def test_a_run_without_a_lock_keeps_its_signal_handlers(callback):
     assert [*map(signal.getsignal, SIGNALS), sys.unraisablehook] == before
 
 
+@pytest.mark.lengthy
 @pytest.mark.usefixtures("signals")
 def test_a_signal_during_a_fork_ends_the_run_after_it(callback, monkeypatch):
     hooks = {}
@@ -102,6 +103,7 @@ def test_a_signal_during_a_fork_ends_the_run_after_it(callback, monkeypatch):
         time.sleep(5)
 
 
+@pytest.mark.lengthy
 @pytest.mark.usefixtures("signals")
 def test_a_signal_that_arrives_in_a_finalizer_ends_the_run(callback):
     class Connection:

@@ -143,6 +143,7 @@ def test_every_connection_option_has_its_variable_and_the_documentation_says_so(
         assert "the environment variable E(AETHER_%s) is used" % name.upper() in " ".join(option["description"]), name
 
 
+@pytest.mark.lengthy
 def test_a_module_takes_its_connection_from_the_environment_and_an_option_goes_before_it():
     """Nobody listens there; what the module was given stands in its answer, secrets hidden."""
     _code, answer = module("aether_quorum_check", environ=ENVIRONMENT)
@@ -222,6 +223,7 @@ def test_a_controller_without_httpx_is_told_what_to_install(monkeypatch):
     assert inside("aether_config_check", node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)[0] in (0, 1)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("httpx", ["raise ModuleNotFoundError('httpx')", "__version__ = '0.22.0'", pytest.param("__version__ = '1.0.dev3'", marks=pytest.mark.slow)])
 def test_a_module_needs_httpx_only_for_a_proxy(tmp_path, three, httpx):
     (tmp_path / "httpx.py").write_text(httpx, encoding="utf-8")

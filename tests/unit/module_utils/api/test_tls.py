@@ -173,6 +173,7 @@ def cluster():
         yield made
 
 
+@pytest.mark.lengthy
 def test_a_cluster_with_tls_is_gated_with_the_secret_alone(cluster):
     result = run(quorum_check, cluster, cluster_secret=SECRET, require="complete", timeout=10.0)
     assert result["quorum"]["have"] == 3 and result["cluster"]["leader"] == "n1"

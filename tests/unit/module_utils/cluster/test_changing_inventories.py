@@ -110,6 +110,7 @@ def test_a_survivor_that_is_not_ready_proves_nothing_by_its_connections():
     assert "NO MAJORITY" in status_table(look)[-1]
 
 
+@pytest.mark.lengthy
 def test_the_module_begins_with_the_inventory_and_only_a_wait_demands_proof():
     with SimCluster(5) as five:
         five.start_all()

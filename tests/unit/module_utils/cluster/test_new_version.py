@@ -149,6 +149,7 @@ def shop(tmp_path, monkeypatch):
         yield SimpleNamespace(run=module, refusal=refusal, slices=slices, said=said)
 
 
+@pytest.mark.lengthy
 def test_deploy_names_what_goes_and_comes_and_refuses_to_lose_all_routes(shop, tmp_path):
     first = shop.run(deploy, src=build(tmp_path, "1.0.0", [COUNT, ADD]))
     assert "Routes" not in first["msg"]
@@ -165,6 +166,7 @@ def test_deploy_names_what_goes_and_comes_and_refuses_to_lose_all_routes(shop, t
     assert shop.slices() == ["org.example:cart:2.0.0"]
 
 
+@pytest.mark.lengthy
 def test_lost_messages_are_announced_before_a_subscriber_is_replaced(shop, tmp_path):
     first = build(tmp_path, "1.0.0", more=SUBSCRIBES)
     assert "Messages" not in shop.run(deploy, src=first, allow=["no_section"])["msg"]
@@ -183,6 +185,7 @@ def test_lost_messages_are_announced_before_a_subscriber_is_replaced(shop, tmp_p
     assert "Messages to refunds" in shop.run(blueprint, src=first, allow_swap=True)["msg"]
 
 
+@pytest.mark.lengthy
 def test_a_scheduled_task_is_refused_unless_the_slice_runs_with_it(shop, tmp_path):
     first = build(tmp_path, "1.0.0", more=TASK)
     shop.run(artifact, artifact="org.example:cart:1.0.0", src=str(tmp_path / "cart-1.0.0.jar"))

@@ -83,6 +83,7 @@ COORDINATES = st.builds(
 COUNTED = st.lists(st.tuples(COORDINATES, st.integers(1, 9), st.integers(1, 9)), min_size=1, max_size=5, unique_by=lambda t: t[0].rsplit(":", 1)[0])
 
 
+@pytest.mark.lengthy
 @given(COORDINATES, COUNTED)
 def test_what_is_made_from_data_reads_back_the_same(identity, entries):
     data = [{"artifact": a, "instances": c, "minAvailable": min(c, m)} for a, c, m in entries]
@@ -101,6 +102,7 @@ def test_no_text_makes_it_fall_over(text):
 VALUES = st.none() | st.booleans() | st.integers(-3, 9) | st.text(max_size=5) | st.floats(allow_nan=False)
 
 
+@pytest.mark.lengthy
 @given(VALUES, st.lists(st.dictionaries(st.sampled_from(blueprints.SLICE_KEYS), VALUES), max_size=3))
 def test_no_data_makes_it_fall_over(identity, entries):
     blueprint, findings = blueprints.from_data(identity, entries)

@@ -33,6 +33,7 @@ def losing(cluster):
     return sorted({member for _call in range(4) for member in cluster.losing("cart", "mail")})
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("by", ["a play", "a keeper"])
 def test_status_names_the_caller_and_a_start_repairs_it(by):
     with shop(3, {"cart": 3, "mail": 3}, routed="") as cluster:
@@ -53,6 +54,7 @@ def test_status_names_the_caller_and_a_start_repairs_it(by):
         assert run(info, cluster)["routes"]["problems"] == []
 
 
+@pytest.mark.lengthy
 def test_the_caller_restarts_if_nothing_can_start_on_that_node():
     with shop(3, {"cart": 2, "mail": 3}, routed="", unloads="cart=n3") as cluster:
         unload_unnoticed(cluster)
@@ -68,6 +70,7 @@ def test_the_caller_restarts_if_nothing_can_start_on_that_node():
         keeper.node._restart_gracefully.assert_called_once()
 
 
+@pytest.mark.lengthy
 def test_a_member_stops_only_when_nobody_calls_it():
     with shop(5, {"cart": 1, "mail": 4}, routed="") as cluster:
         member = max(set(cluster.hosts("mail")) - {"n1", *cluster.hosts("cart")})

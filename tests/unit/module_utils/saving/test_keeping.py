@@ -268,6 +268,7 @@ KEYS = ["number", "at", "digest", "cluster", "versions", "agreed", "run", "damag
 KEYS += ["confirmed_seconds_ago", "trouble"]
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(
     st.recursive(

@@ -36,6 +36,7 @@ def test_a_value_that_is_no_choice_is_refused():
         typed("aether_drain", "sometimes")
 
 
+@pytest.mark.lengthy
 def test_filters_load_in_a_task():
     """Its process has no input. A play of one's own may use none of them before."""
     module = "ansible_collections.pragmatica.aether.plugins.filter.filters"

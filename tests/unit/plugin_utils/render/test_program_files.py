@@ -35,6 +35,7 @@ def lacking(name, text, shipped):
                     yield file
 
 
+@pytest.mark.lengthy
 @PROGRAMS
 def test_every_import_is_shipped(program):
     shipped = program_files(program)

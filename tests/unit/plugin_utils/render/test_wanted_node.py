@@ -174,6 +174,7 @@ def member(monkeypatch):
     return Member(monkeypatch, BEFORE)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("api", ["v1", "rc4"])
 def test_each_variable_is_drift_or_an_exception(monkeypatch, api):
     member = Member(monkeypatch, BEFORE, api)

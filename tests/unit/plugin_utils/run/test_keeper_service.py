@@ -45,6 +45,7 @@ def installed():
     }
 
 
+@pytest.mark.lengthy
 def test_a_keeper_that_is_in_order_gets_no_visit(installed):
     assert options_for(installed) is None
     assert options_for(installed, before_change=True) is None

@@ -40,11 +40,13 @@ def hosts(program, tmp_path, monkeypatch):
         yield found
 
 
+@pytest.mark.lengthy
 def test_it_needs_no_ansible(tmp_path):
     lay_out(tmp_path, "aether_keeper", "aether_keeper.py")
     assert "ansible" not in imported(tmp_path, "aether_keeper")
 
 
+@pytest.mark.lengthy
 def test_the_program_answers_and_ends_when_its_files_change(program, tmp_path, monkeypatch):
     """With the configuration that the role writes. There is no cluster."""
     monkeypatch.setattr("aether_keeper.INTERVAL", 0.01)
@@ -112,6 +114,7 @@ def test_only_the_leaders_keeper_sends_the_state_to_another_site(hosts):
     assert sent <= own and newest_path(hosts.keepers["n1"]).name in sent
 
 
+@pytest.mark.lengthy
 def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):
     """Its part of the repository was in its memory, and the others never fill it again."""
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
@@ -131,6 +134,7 @@ def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):
     assert cluster.request("GET", "n2", jar)[0] == 200
 
 
+@pytest.mark.lengthy
 def test_a_full_disk_and_a_damaged_copy_cost_one_host_its_copy_and_nobody_else(
     hosts, monkeypatch, capsys
 ):
@@ -201,6 +205,7 @@ def test_a_cluster_that_was_emptied_on_purpose_stays_empty(hosts):
     assert cluster.get("n1", "/api/blueprints") == {}
 
 
+@pytest.mark.lengthy
 def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkeypatch):
     monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.2)
     cluster = hosts.cluster
@@ -214,6 +219,7 @@ def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkey
     assert hosts.saved("n2").counts == {CART: 2}
 
 
+@pytest.mark.lengthy
 def test_a_slice_that_lacks_an_instance_for_good_gets_it_back(hosts, monkeypatch):
     """The leader took a failed start for lasting."""
     monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.2)
@@ -273,6 +279,7 @@ def test_an_older_version_that_the_autoscaler_starts_is_replaced(
     assert wanted() == expected[0]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("by_earlier_release", [False, True])
 def test_a_slice_that_the_autoscaler_has_scaled_up_comes_back(
     hosts, monkeypatch, by_earlier_release

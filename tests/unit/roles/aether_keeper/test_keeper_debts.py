@@ -46,6 +46,7 @@ def restart_n3(hosts):
     hosts.cluster.wait(lambda: hosts.cluster.get("n1", path).get("state") == "ON_DUTY", "n3")
 
 
+@pytest.mark.lengthy
 def test_the_count_comes_back_after_the_restart_and_only_once(made):
     hosts = made()
     note(hosts)
@@ -63,6 +64,7 @@ def minimum(hosts):
     return hosts.cluster.get("n1", "/api/slices")["slices"][0]["minInstances"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("write", ["scale", "apply"])
 def test_a_write_that_fails_is_tried_again(made, monkeypatch, write):
     """After the count has risen, the next try still owes the minimum."""

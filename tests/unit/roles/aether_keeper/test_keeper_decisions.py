@@ -39,6 +39,7 @@ def send(site, look=LEADS):
     return site.copying is not former
 
 
+@pytest.mark.lengthy
 def test_a_keeper_that_becomes_the_leaders_copies_once(site, tmp_path):
     assert [send(site, look) for look in (FOLLOWS, LEADS, LEADS)] == [False, True, False]
     assert (tmp_path / "site" / "shop-1").is_dir()

@@ -26,6 +26,7 @@ def place_jars(folder, config):
     return subprocess.run(words, capture_output=True, text=True, check=True).stdout
 
 
+@pytest.mark.lengthy
 def test_a_jar_is_saved_from_the_disk_and_only_a_whole_one_comes_back(tmp_path, monkeypatch):
     on_disk = tmp_path / "jars" / JAR
     on_disk.parent.mkdir(parents=True)

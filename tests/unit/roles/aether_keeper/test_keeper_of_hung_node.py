@@ -106,6 +106,7 @@ def test_the_last_copy_of_the_state_is_not_restarted(hosts, monkeypatch):
     assert restarts_after(hosts, 0, "n3") == ["n3"]
 
 
+@pytest.mark.lengthy
 def test_all_nodes_hang_and_come_back_with_the_state(hosts):
     cluster, before = hosts.cluster, hosts.saved("n1")
     for node in cluster.ids:

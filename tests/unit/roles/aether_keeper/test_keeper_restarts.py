@@ -20,6 +20,7 @@ from simnode.testing import SimCluster
 from support.hosts.keeper_hosts import CART, QUICK, SHOP, Hosts
 
 
+@pytest.mark.lengthy
 def test_state_that_the_survivor_has_lost_comes_back(made):
     """It asked the others before they asked it, and still shows the configuration overrides."""
     hosts = made(sync_interval=0.001)
@@ -38,6 +39,7 @@ def test_state_that_the_survivor_has_lost_comes_back(made):
     assert cluster.get("n3", "/api/config/overrides")["greeting"] == "hello"
 
 
+@pytest.mark.lengthy
 def test_a_member_that_never_gets_ready_restarts_and_holds_up_nothing(made, monkeypatch):
     hosts = made()
     hosts.restart_cluster(without=["n3"])
@@ -68,6 +70,7 @@ def left_over(made, monkeypatch):
     return make
 
 
+@pytest.mark.lengthy
 def test_a_survivor_restarts_when_the_other_hosts_are_back(left_over):
     hosts, survivor = left_over()
     before = hosts.versions()
@@ -116,6 +119,7 @@ def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
     hosts.rounds_until(lambda: hosts.ending() == cluster.ids, "all nodes to restart")
 
 
+@pytest.mark.lengthy
 def test_a_new_cluster_that_finds_no_majority_forms_anew_soon(made, monkeypatch):
     """Also a keeper that looks a moment later restarts its node, when the others have stopped."""
     monkeypatch.setattr("aether.generations.alpha.keeper.own_node.STUCK", 1e9)
@@ -194,6 +198,7 @@ def with_liar(program, tmp_path, monkeypatch):
         server.shutdown()
 
 
+@pytest.mark.lengthy
 def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch):
     """Members that return after a lost majority may be shown with slices that they ran before."""
     hosts = with_liar("n1", {"/api/node/slices": {"slices": []}})
@@ -207,6 +212,7 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
     assert hosts.ending() == ["n1"] and int(away) > 17, "the others have to notice that it is gone"
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(("minimum", "restarts"), [(1, False), (2, True)])
 def test_a_leader_that_serves_restarts_only_for_a_slice_below_its_minimum(
     with_liar, monkeypatch, minimum, restarts
@@ -237,6 +243,7 @@ def test_a_stale_entry_harms_only_a_slice_that_lacks_instances(program, wanted, 
     assert bool(harmful({(CART, "n2")}, layout)) is restarts
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("play_begins", [False, True])
 def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch, play_begins):
     hosts = with_liar("n1", {"/api/node/slices": {"slices": []}})
@@ -262,6 +269,7 @@ def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch,
     assert host.restarts == host.is_leaving == (not play_begins)
 
 
+@pytest.mark.lengthy
 def test_a_keeper_drains_no_leader_and_undoes_a_drain_without_a_restart(made):
     from aether.generations.alpha.keeper.own_drain import drained
 
@@ -278,6 +286,7 @@ def test_a_keeper_drains_no_leader_and_undoes_a_drain_without_a_restart(made):
     hosts.cluster.wait(lambda: follower in session.observe().layout.on_duty, "it to be on duty")
 
 
+@pytest.mark.lengthy
 def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_liar, monkeypatch):
     """It looks like the only one in sync.
 

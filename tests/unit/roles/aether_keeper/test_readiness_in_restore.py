@@ -46,6 +46,7 @@ def wait_until_running(hosts, *artifacts):
     time.sleep(0.1)  # until all members show it
 
 
+@pytest.mark.lengthy
 def test_no_member_is_ready_before_the_keepers_have_restored_the_slices(hosts):
     hosts.restart_cluster()
     set_on_all(hosts, slice_delay=500.0)
@@ -56,6 +57,7 @@ def test_no_member_is_ready_before_the_keepers_have_restored_the_slices(hosts):
     assert not any(reasons(hosts))
 
 
+@pytest.mark.lengthy
 def test_a_playbook_restores_one_blueprint_after_the_other(hosts):
     """No keeper runs a round, as when it does not know the new members yet."""
     hosts.restart_cluster()

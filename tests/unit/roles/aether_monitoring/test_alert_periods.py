@@ -17,6 +17,8 @@ from ansible.utils.display import Display
 from prometheus_programs import promtool_or_skip
 from support.hosts.watching import rules
 
+pytestmark = pytest.mark.lengthy
+
 NODES = ("n1", "n2", "n3")
 CART = 'artifact="a:cart:1"'
 CALLS = 'slice="a:cart",artifact="a:cart:1"'

@@ -167,6 +167,7 @@ def test_the_cluster_validates_before_anything_is_migrated(tmp_path):
         assert cluster.task(application)["databases"] == []
 
 
+@pytest.mark.lengthy
 def test_what_the_cluster_has_rolled_back_is_shown_saved_and_returned_to(tmp_path):
     path, most = str(tmp_path / "state"), "maxInstances = 4\n"
     with Members(tmp_path, slice_fail="1.2.0").start_all() as cluster:
@@ -299,6 +300,7 @@ def test_a_state_of_april_opens_on_rc4(tmp_path):
         assert cluster.blueprints() == ["org.example:shop:1.0.0"]
 
 
+@pytest.mark.lengthy
 def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
     cluster = Members(tmp_path, artifacts="org.example")
     with (

@@ -149,6 +149,7 @@ def test_without_the_list_nothing_fails_and_each_step_says_so(tmp_path):
         assert not cluster.task(side, check="resumed")["changed"]
 
 
+@pytest.mark.lengthy
 def test_keepers_restore_a_pause(tmp_path, monkeypatch):
     cluster = Members(tmp_path)
     with (

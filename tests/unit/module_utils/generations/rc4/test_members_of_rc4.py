@@ -235,6 +235,7 @@ def test_a_restart_of_several_is_refused_and_keeps_the_replacement(formed):
     assert {entry["play"] for entry in site.task(info)["attention"]} == {"full_restart"}
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("drain_never_ends", [False, True])
 def test_a_member_is_drained_between_the_reservation_and_its_stop(formed, drain_never_ends):
     site = formed(drain_never_ends=drain_never_ends)
@@ -243,6 +244,7 @@ def test_a_member_is_drained_between_the_reservation_and_its_stop(formed, drain_
     assert site.is_whole()
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("gets_slices", [True, False])
 def test_no_member_stops_after_a_replacement_that_serves_nothing(formed, gets_slices):
     site = formed(replacements_get_slices=gets_slices, artifacts="org.example")
@@ -264,6 +266,7 @@ def test_check_mode_sends_nothing(formed):
     assert all(r["changed"] for r in results) and site.world.get("n1", "/nodes/replacements") == []
 
 
+@pytest.mark.lengthy
 def test_a_record_that_never_ends_stops_the_restart_soon_with_a_whole_cluster(formed):
     site = formed(founder_retires=False)
     began = site.world.now
@@ -276,6 +279,7 @@ def test_a_record_that_never_ends_stops_the_restart_soon_with_a_whole_cluster(fo
     assert site.touched == ["n2"] and site.play() == []
 
 
+@pytest.mark.lengthy
 def test_site_warns_of_a_record_that_never_ends(formed):
     site = formed(founder_retires=False)
     site.reboot("n3")
@@ -293,6 +297,7 @@ def test_without_a_reservation_no_host_is_touched(formed, switch):
     assert site.touched == []
 
 
+@pytest.mark.lengthy
 def test_a_successor_without_a_seat_costs_one_member_only(formed):
     site = formed(address_reusable=False)
     assert "full_restart" in failure(site.play, "restart").message
@@ -300,6 +305,7 @@ def test_a_successor_without_a_seat_costs_one_member_only(formed):
     assert site.touched == ["n2"] and site.world.witness.spans == []
 
 
+@pytest.mark.lengthy
 def test_no_member_stops_after_another_has_died(formed):
     site = formed(5)
     first = site.plan("restart")["steps"][0]
@@ -315,6 +321,7 @@ def test_no_member_stops_without_answers(formed):
     assert codes(failure(site.step, first)) == ["no_majority"] and site.touched == []
 
 
+@pytest.mark.lengthy
 def test_an_id_that_an_earlier_run_has_started_never_starts_again(formed):
     site = formed()
     site.reboot("n3")
@@ -346,6 +353,7 @@ def test_a_successor_that_dies_on_trial_is_replaced(formed):
     assert site.ids() == ["n1-1", "n2-3", "n3-1"] and site.is_whole()
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("change", ["start", "full_restart"])
 def test_a_play_that_is_killed_anywhere_goes_on(formed, change):
     for moment in itertools.count():
@@ -406,6 +414,7 @@ def test_what_has_no_meaning_for_a_drain_is_refused(formed, options):
     assert not site.task(drain, state="settled")["changed"] and site.is_whole()
 
 
+@pytest.mark.lengthy
 def test_no_member_is_drained_that_could_not_come_back(formed):
     site = formed(founder_retires=False)
     site.reboot("n3")
@@ -413,11 +422,13 @@ def test_no_member_is_drained_that_could_not_come_back(formed):
     assert codes(failure(site.task, drain, name="n2")) == ["cannot_replace"]
 
 
+@pytest.mark.lengthy
 def test_the_leader_is_drained_if_the_product_can(formed):
     assert formed(leader_in_lifecycle=True).task(drain, name="n1")["changed"]
     assert "no leader" in failure(formed().task, drain, name="n1").message
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("old", ["n1", "n3"], ids=["leader", "follower"])
 def test_a_member_hands_its_seat_over_to_another_host(formed, old):
     site = formed()

@@ -241,6 +241,7 @@ def test_several_downgrades_come_together():
 BENIGN = LINES + [line for line in recorded("rc1", "docker-env-no-tls")["log"] if "SECURITY" in line] + ["", "Node node1 is ready with 2 peers", "INFO x - Failed to connect to node2, will retry"]
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(st.permutations(BENIGN), st.lists(st.sampled_from(BENIGN), max_size=5))
 def test_a_clean_journal_is_clean_in_any_order(lines, again):

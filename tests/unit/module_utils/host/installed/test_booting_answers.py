@@ -108,6 +108,7 @@ def test_a_search_for_an_address_that_hangs_is_not_waited_for(monkeypatch):
     assert booting.ask_all({"n1": "http://n1:8080"}) == {} and time.monotonic() - began < 2
 
 
+@pytest.mark.lengthy
 def test_no_bad_member_holds_it_up(monkeypatch):
     """All ways in which the other tests let a member be bad, at the same time."""
     monkeypatch.setattr(booting, "ANSWER", 1.0)

@@ -121,6 +121,7 @@ def told(on_errors, stub=None, **more):
     return code, answer
 
 
+@pytest.mark.lengthy
 def test_the_module_fails_warns_or_reports():
     code, answer = told("fail")
     assert code == 1 and "Connection refused" in answer["msg"] and "[database]" in answer["msg"]
@@ -132,6 +133,7 @@ def test_the_module_fails_warns_or_reports():
     assert "cannot use the database shop at 127.0.0.1:1 as joe: Connection refused" in sentence
 
 
+@pytest.mark.lengthy
 def test_a_database_that_the_node_has_already_is_no_reason_to_stop(tmp_path):
     (tmp_path / "aether.toml").write_text('async_url = "%s"\nusername = "joe"\n' % (URL % 1))
     lines = environment_lines({"AETHER_DATABASE_PASSWORD": "pass'w\\ord\""})
@@ -142,6 +144,7 @@ def test_a_database_that_the_node_has_already_is_no_reason_to_stop(tmp_path):
     assert told("fail", config_dir=str(tmp_path))[0] == 1
 
 
+@pytest.mark.lengthy
 def test_the_journal_has_no_password(tmp_path):
     """Ansible logs the options of each module."""
     journal = tmp_path / "journal"

@@ -486,6 +486,7 @@ def test_a_quic_server_is_told_by_the_versions_it_offers(ports):
     assert len(seen[0]) == 1200 and seen[0][0] & 0xC0 == 0xC0 and all(byte & 0x0F == 0x0A for byte in seen[0][1:5]) and seen[0][5] == seen[0][14] == 8
 
 
+@pytest.mark.lengthy
 def test_what_a_host_offers(tmp_path):
     with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as listener, socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as datagrams:
         listener.bind(("127.0.0.1", 0))

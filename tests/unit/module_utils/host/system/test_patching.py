@@ -86,6 +86,7 @@ def dnf(tmp_path, monkeypatch):
     return install
 
 
+@pytest.mark.lengthy
 def test_each_wait_ends_except_that_for_the_upgrade_itself(dnf, monkeypatch):
     monkeypatch.setattr(packages, "LONGEST_WAIT", 0.3)
     dnf('case "$*" in *makecache) sleep 60;; *upgrade) sleep 0.4; esac')

@@ -41,6 +41,7 @@ def written(words):
         return None
 
 
+@pytest.mark.lengthy
 @pytest.mark.skipif(not ANALYZE, reason="systemd-analyze is not installed")
 @settings(
     max_examples=5, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]

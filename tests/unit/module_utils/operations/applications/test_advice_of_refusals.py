@@ -35,7 +35,7 @@ from support.clusters.routed import artifact
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import run
 
-pytestmark = pytest.mark.usefixtures("quick_deployments")
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_deployments")]
 MODULES = {
     application: "aether_application",
     blueprint: "aether_blueprint",

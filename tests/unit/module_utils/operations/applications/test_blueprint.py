@@ -134,6 +134,7 @@ def refused(cluster, **options):
 # --- what works ------------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.lengthy
 def test_from_nothing_twice_changed_and_away(three):
     lines = []
     plan = applied(three, check_mode=True, content=toml(cart=(2, 1), shop=(3, 2)))
@@ -152,6 +153,7 @@ def test_from_nothing_twice_changed_and_away(three):
     assert not applied(three, id=ID, state="absent")["changed"]
 
 
+@pytest.mark.lengthy
 def test_a_count_goes_up_and_down_and_the_blueprint_brings_it_back(three):
     given(three, cart=(2, 1))
     for wanted, told in ((3, "2 -> 3"), (1, "3 -> 1")):
@@ -247,6 +249,7 @@ def test_a_key_that_may_too_little_is_refused_before_anything_is_touched():
         assert applied(cluster, api_key="admin-key-00000000", state="absent", id=ID)["changed"]
 
 
+@pytest.mark.lengthy
 def test_what_is_allowed_is_done(three):
     given(three, cart=(2, 1), shop=(3, 2))
     wide = applied(three, artifact=CART, instances=5, allow_unplaceable=True)
@@ -325,6 +328,7 @@ def test_what_is_rejected_is_deleted_when_the_deadline_is_short_and_when_the_ans
     assert error.kind == "rejected" and len([a for a in error.data["result"]["actions"] if a["method"] == "POST"]) == 1 and ids(three) == []
 
 
+@pytest.mark.lengthy
 def test_a_slow_cluster_has_rejected_nothing(three, monkeypatch):
     """Its members show the blueprint only after the deadline."""
     ends = time.monotonic() + 1.5
@@ -359,6 +363,7 @@ def test_a_slice_that_another_blueprint_takes_at_the_same_moment(three, monkeypa
     assert error.kind == "overruled" and "another blueprint with this slice" in error.message and error.data["artifact"] == CART
 
 
+@pytest.mark.lengthy
 def test_what_is_rejected_of_a_blueprint_that_was_there_puts_the_old_one_back(three):
     given(three, cart=(2, 1))
     three.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
@@ -396,6 +401,7 @@ def test_a_failed_instance_ends_the_wait_with_its_reason(three, back):
         assert settled(three) and "Restored" in error.message
 
 
+@pytest.mark.lengthy
 def test_a_blueprint_that_was_deleted_to_be_applied_again_is_put_back_when_that_fails(three):
     given(three, cart=(2, 1), shop=(1, 1))
     for node in three.ids:
@@ -414,6 +420,7 @@ def test_an_instance_that_had_failed_before_does_not_end_the_change_that_mends_i
     assert done["changed"] and settled(three) and len(done["instances"][CART]) == 2
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("downtime", [False, True])
 def test_a_slice_that_was_added_and_does_not_start_goes_only_with_downtime_and_is_named_without(three, downtime):
     given(three, cart=(2, 1))
@@ -424,6 +431,7 @@ def test_a_slice_that_was_added_and_does_not_start_goes_only_with_downtime_and_i
     assert (SHOP in shown(three)) is not downtime and ("%s still runs, without a blueprint" % SHOP in error.message) is not downtime
 
 
+@pytest.mark.lengthy
 def test_a_slice_that_cannot_start_does_not_cost_the_others_of_its_blueprint(three):
     """The blueprint is applied twice, so the product removes none of them."""
     given(three, cart=(2, 1))
@@ -446,6 +454,7 @@ def test_the_whole_file_comes_back_when_only_the_cluster_has_it(three):
     assert kept == [whole] and list(shown(three)) == [CART] and settled(three)
 
 
+@pytest.mark.lengthy
 def test_what_is_not_about_slices_is_changed_too(three):
     given(three, cart=(2, 1))
     whole = toml(cart=(2, 1)) + '\n[deployment]\nstrategy = "canary"\n'
@@ -462,6 +471,7 @@ def test_check_mode_shows_a_deletion(three):
     assert result["blueprint"]["state"] == "absent" and result["diff"]["after"] == {"slices": []}
 
 
+@pytest.mark.lengthy
 def test_a_version_that_fails_gives_way_also_if_the_product_leaves_it_there(three):
     given(three, cart=(2, 1))
     for node in three.ids:
@@ -479,6 +489,7 @@ def test_a_new_blueprint_that_fails_is_taken_back(three):
     assert error.kind == "failed" and error.data["rolled_back"] and ids(three) == []
 
 
+@pytest.mark.lengthy
 def test_a_version_that_ran_before_starts_on_every_member(three):
     given(three, cart=(3, 1))
     for node in three.ids:
@@ -488,6 +499,7 @@ def test_a_version_that_ran_before_starts_on_every_member(three):
     assert all(three.get(node, "/api/node/slices").get("slices") for node in three.ids)
 
 
+@pytest.mark.lengthy
 def test_a_former_instance_that_is_only_shown_is_started_again(three):
     given(three, cart=(2, 1))
     for node in three.ids:
@@ -498,6 +510,7 @@ def test_a_former_instance_that_is_only_shown_is_started_again(three):
     assert running == sorted(shown(three)[CART][1]) and len(running) == 2
 
 
+@pytest.mark.lengthy
 def test_a_new_version_stays_beside_an_old_entry_of_the_former_one(own):
     given(own, cart=(3, 1))
     for node in own.ids:
@@ -507,6 +520,7 @@ def test_a_new_version_stays_beside_an_old_entry_of_the_former_one(own):
     assert list(shown(own)["org.example:cart:2.0.0"][1].values()) == ["ACTIVE"] * 3
 
 
+@pytest.mark.lengthy
 def test_a_slow_instance_is_named_at_the_deadline(three):
     given(three, cart=(2, 1))
     for node in three.ids:
@@ -515,6 +529,7 @@ def test_a_slow_instance_is_named_at_the_deadline(three):
     assert error.kind == "not_settled" and "is ACTIVATING" in error.message and error.data["left"]
 
 
+@pytest.mark.lengthy
 def test_slices_that_stay_when_their_blueprint_is_deleted_end_with_what_may_help(three, monkeypatch):
     given(three, cart=(2, 1))
     monkeypatch.setattr(rollback, "RESTORED_WITHIN", 0.2)
@@ -526,6 +541,7 @@ def test_slices_that_stay_when_their_blueprint_is_deleted_end_with_what_may_help
     assert error.kind == "not_settled" and "autoscaler" in error.message and error.data["rolled_back"] is False and count(three) == 2
 
 
+@pytest.mark.lengthy
 def test_an_error_that_was_applied_is_no_error_and_is_not_sent_twice(three):
     given(three, cart=(2, 1))
     for node in three.ids:
@@ -535,6 +551,7 @@ def test_an_error_that_was_applied_is_no_error_and_is_not_sent_twice(three):
     assert applied(three, content=toml(cart=(1, 1)))["changed"] and count(three) == 1
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("wanted,change", [((2, 2), "the minimum 2"), ((3, 1), "3, with")])
 def test_a_write_that_was_refused_is_not_taken_for_one_that_took_effect(three, monkeypatch, wanted, change):
     """Neither a minimum nor the count that is kept shows in the wanted counts, which are as they should be."""
@@ -569,6 +586,7 @@ def test_a_member_that_never_answers_a_write_is_passed_over(three):
     assert [a["node"] for a in done["actions"]][0] == "n1" and len(done["actions"]) == 2 and count(three, CART, "n2") == 3
 
 
+@pytest.mark.lengthy
 def test_somebody_else_who_changes_the_count_is_reported_and_not_fought(three):
     given(three, cart=(1, 1))
     for node in three.ids:
@@ -586,6 +604,7 @@ def test_somebody_else_who_changes_the_count_is_reported_and_not_fought(three):
     assert error.kind == "overruled" and "something else" in error.message and error.data["shown"] == 3 and count(three) == 3
 
 
+@pytest.mark.lengthy
 def test_a_node_that_dies_meanwhile_is_not_counted_by_what_others_still_show(own):
     given(own, cart=(2, 1))
     for node in own.ids:
@@ -603,6 +622,7 @@ def test_a_node_that_dies_meanwhile_is_not_counted_by_what_others_still_show(own
     assert error.kind == "not_settled" and "active" in error.message
 
 
+@pytest.mark.lengthy
 def test_the_leader_goes_between_request_and_answer(own):
     given(own, cart=(1, 1))
     own.set("n1", hang_writes="after")
@@ -642,6 +662,7 @@ def runbook():
 CLI = str(Path(__file__).resolve().parents[4] / "sandbox" / "node" / "aether-cli")
 
 
+@pytest.mark.lengthy
 def test_the_runbooks_program_scales_up_and_down(runbook):
     def active():
         return sorted(s["nodeId"] for s in runbook.get("n1", "/slices") if s["artifact"] == CART and s["state"] == "ACTIVE")
@@ -667,6 +688,7 @@ def test_the_runbooks_program_scales_up_and_down(runbook):
     assert refused(runbook, content=toml(cart=(1, 1)), cli=CLI).kind == "cannot"
 
 
+@pytest.mark.lengthy
 def test_a_program_that_is_missing_says_no_or_does_nothing(runbook, tmp_path):
     assert "cannot be started" in refused(runbook, artifact=SHOP, instances=1, cli=str(tmp_path / "none")).message
     for name, body, kind, part in (("no", 'echo "Error: not today"', "write_failed", "not today"), ("idle", 'printf "%s\\n" "$@" > "$0.seen"', "not_settled", "0 of 1 active")):
@@ -686,6 +708,7 @@ def program(folder, *lines):
     return str(path)
 
 
+@pytest.mark.lengthy
 def test_an_error_of_the_program_that_was_applied_is_no_error_and_is_not_repeated(runbook, tmp_path, monkeypatch):
     name = "org.example:late:1.0.0"
     monkeypatch.setattr(runbook_program, "SHOWS_AFTER", 300.0)
@@ -707,6 +730,7 @@ def test_what_the_runbooks_api_rejects_without_a_word_is_named_at_the_deadline(r
 # --- as a module, and the examples of the documentation ----------------------------------------------------------------------------------
 
 
+@pytest.mark.lengthy
 def test_a_module_that_is_sent_to_a_host_does_the_same(three, tmp_path):
     """Ansible packs it with all that it imports."""
     options = {"content": toml(cart=(2, 1)), "endpoints": three.endpoint_list(), "stable_for": 0.1, "timeout": 10}
@@ -742,6 +766,7 @@ def answer(cluster, name, options, check_mode=False):
     return ActionModule(task, connection, None, None, Templar(loader=DataLoader())).run(task_vars={})
 
 
+@pytest.mark.lengthy
 def test_every_example_changes_nothing_in_check_mode_nor_the_second_time(own, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("shop.toml").write_text(toml("org.example:shop:1.0.0", cart=(2, 1)), encoding="utf-8")

@@ -61,6 +61,7 @@ def plan(april, change, **options):
     return april.task(plan_info, change=change, **options)["plan"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("april", [3], indirect=True)
 def test_the_counts_follow_the_members_up_and_down(april):
     for name in ("n4", "n5"):
@@ -80,6 +81,7 @@ def test_the_counts_follow_the_members_up_and_down(april):
     assert not april.cluster.unreachable("cart")
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("text", [SHOP, WITH_SECTIONS, INLINE], ids=["maven", "sections", "inline"])
 def test_deploy_takes_the_counts_as_the_minimum(april, text):
     assert "Warning" not in deploy(april, "100%", text)["msg"]
@@ -100,6 +102,7 @@ def test_a_drained_member_refuses_no_deployment(april):
     assert numbers(april) == (4, 5, 5)
 
 
+@pytest.mark.lengthy
 def test_only_scale_slices_takes_away_what_the_autoscaler_has_added(april):
     deploy(april, "60%")
     april.cluster.autoscale_to("cart", 5)
@@ -136,6 +139,7 @@ def test_a_note_of_extra_instances_does_not_undo_a_higher_count(april, running):
     assert numbers(april) == (4, 4, 1)
 
 
+@pytest.mark.lengthy
 def test_lower_counts_before_a_removal_cost_no_route_no_message_and_no_drain():
     with routed.routed_cluster(5, {"cart": 4, "mail": 4}, **TOPICS) as cluster:
         result = run(counts, cluster, slice_instances="80%", leaving=["n4", "n5"])
@@ -145,6 +149,7 @@ def test_lower_counts_before_a_removal_cost_no_route_no_message_and_no_drain():
         assert cluster.losing("cart", "mail") == []
 
 
+@pytest.mark.lengthy
 def test_scale_slices_lowers_and_raises_after_a_dry_run():
     value = {"org.example:cart": 3, "org.example:mail": "80%", "org.example:mial": 2}
     with routed.routed_cluster(5, {"cart": 5, "mail": 2}) as cluster:
@@ -164,6 +169,7 @@ def test_rc4_keeps_three_instances(tmp_path, monkeypatch):
     assert "needs 3 instances or more" in result["msg"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("peak", "returning"),
     [

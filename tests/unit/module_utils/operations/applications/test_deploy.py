@@ -41,6 +41,7 @@ def running(cluster):
     return {s["artifact"]: [i["state"] for i in s["instances"]].count("ACTIVE") for s in slices}
 
 
+@pytest.mark.lengthy
 def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
     """A copy of the former version serves during the change, also in an older cluster."""
     monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\n")
@@ -77,6 +78,7 @@ def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkey
         assert running(cluster) == {"org.example:cart:1.0.0": 2}
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("name", "looks"),
     [
@@ -124,6 +126,7 @@ def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(loaded):
     assert said == (["It stays."] if "former" in loaded else [])
 
 
+@pytest.mark.lengthy
 def test_the_same_release_replaces_a_former_version_that_the_autoscaler_has_started(tmp_path):
     def to_fix():
         return [(a["play"], a["sentence"]) for a in run(info, cluster, cluster.disks)["attention"]]
@@ -141,6 +144,7 @@ def test_the_same_release_replaces_a_former_version_that_the_autoscaler_has_star
         assert to_fix() == []
 
 
+@pytest.mark.lengthy
 def test_a_version_that_cannot_start(tmp_path):
     with members(tmp_path, slice_fail="cart:1.1") as cluster:
         release(cluster, tmp_path, "1.0.0")
@@ -150,6 +154,7 @@ def test_a_version_that_cannot_start(tmp_path):
         assert running(cluster) == {"org.example:cart:1.0.0": 1}
 
 
+@pytest.mark.lengthy
 def test_a_version_that_never_went_makes_room(tmp_path):
     """Another tool has applied it under an id of its own. The cluster never gives it the slice."""
     with members(tmp_path) as cluster:
@@ -169,6 +174,7 @@ def test_a_first_version_that_cannot_start_is_deleted(tmp_path):
         assert running(cluster) == {}
 
 
+@pytest.mark.lengthy
 def test_a_copy_needs_an_instance_on_every_member(tmp_path, monkeypatch):
     """Of the new version. The former one may have run on fewer members."""
     with members(tmp_path) as cluster:
@@ -195,6 +201,7 @@ def test_a_closed_route_that_the_former_version_has_is_no_news(tmp_path, monkeyp
         assert release(cluster, tmp_path, "1.1.0", stand_in=False)["changed"]
 
 
+@pytest.mark.lengthy
 def test_a_jar_that_was_built_anew_needs_a_new_version(tmp_path, monkeypatch):
     """Unless only the time of its build differs."""
     with members(tmp_path) as cluster:
@@ -286,6 +293,7 @@ def test_a_version_that_stays_says_what_is_known_of_the_previous_one(tmp_path):
         assert running(cluster) == {"org.example:cart:1.1.0": 1}
 
 
+@pytest.mark.lengthy
 def test_a_version_that_answers_with_errors(tmp_path, monkeypatch):
     """The former one comes back, even if another run was interrupted after the change.
 

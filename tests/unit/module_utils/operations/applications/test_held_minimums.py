@@ -133,6 +133,7 @@ def test_a_file_that_runs_already_changes_nothing_without_the_variable(april):
     assert not april.deploy(april.file)["changed"]
 
 
+@pytest.mark.lengthy
 @both_files
 def test_the_minimum_gives_way_also_without_the_variable(april, text):
     deploy(april, "80%", text)
@@ -146,6 +147,7 @@ def test_the_minimum_gives_way_also_without_the_variable(april, text):
     assert numbers(april) == (3, 3)
 
 
+@pytest.mark.lengthy
 def test_a_minimum_that_the_user_writes_later_is_the_users(april):
     deploy(april, "80%")
     deploy(april, "80%", SHOP + "minAvailable = 3\n")
@@ -156,6 +158,7 @@ def test_a_minimum_that_the_user_writes_later_is_the_users(april):
     assert numbers(april) == (3, 2)
 
 
+@pytest.mark.lengthy
 @both_files
 @pytest.mark.parametrize("most", [2, pytest.param(3, marks=pytest.mark.slow)])
 def test_a_restore_keeps_the_minimum_as_far_as_the_members_have_room(april, text, most):

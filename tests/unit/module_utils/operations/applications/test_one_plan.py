@@ -31,6 +31,7 @@ def listed_and_sent(task, *arguments, **options):
     return writes_of(listed), writes_of(task("run", *arguments, **options))
 
 
+@pytest.mark.lengthy
 def test_a_deployment_on_rc4_runs_no_code_of_the_april_builds(tmp_path):
     folders = set()
 
@@ -64,6 +65,7 @@ def test_check_mode_lists_the_writes_that_a_deployment_begins_with(cluster, tmp_
             assert listed == sent[: len(listed)] and len(sent) - len(listed) <= 2
 
 
+@pytest.mark.lengthy
 def test_check_mode_lists_the_first_unload_and_the_write_before_a_deletion(tmp_path):
     with slice_histories.april_with_topics(tmp_path) as run_task:
         history = History(run_task, tmp_path)
@@ -75,6 +77,7 @@ def test_check_mode_lists_the_first_unload_and_the_write_before_a_deletion(tmp_p
         assert listed == sent
 
 
+@pytest.mark.lengthy
 def test_no_constructor_sends_a_request(tmp_path, monkeypatch):
     constructors = set()
 

@@ -63,6 +63,7 @@ def cluster_with_shop(tmp_path):
         yield cluster
 
 
+@pytest.mark.lengthy
 def test_a_second_application_is_deployed_with_a_warning(cluster, tmp_path):
     """Both run on every member, where the topology names only one slice for the route."""
     outlet = build(tmp_path, "outlet", basket=["/cart/count", "/basket/count"])

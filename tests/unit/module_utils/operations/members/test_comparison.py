@@ -108,6 +108,7 @@ def shop(three):
     return three
 
 
+@pytest.mark.lengthy
 def test_hosts_that_are_as_the_inventory_says_need_nothing(shop):
     table = "\n".join(shop.status()["table"])
     assert "can lose 1" in table and "attention" not in table and "compared" not in table
@@ -184,6 +185,7 @@ def test_a_list_without_ids_shows_a_former_address_too(shop):
 # --- drop-ins, and changes that no restart has followed
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("found", [drop_in("ExecStart"), drop_in("User", user="root")])
 def test_a_drop_in_that_wins_refuses_the_restart_of_its_node(shop, found):
     shop.seen("n2")["drop_ins"] = [found]
@@ -247,6 +249,7 @@ def start_as_version_0_7_did(shop, *options):
         entry["wanted"] = wanted_node(variables, name, seen)
 
 
+@pytest.mark.lengthy
 def test_a_unit_of_0_7_is_named_and_site_restarts_nobody_for_it(shop):
     start_as_version_0_7_did(shop)
     ((sentence, play),) = shop.attention()
@@ -257,6 +260,7 @@ def test_a_unit_of_0_7_is_named_and_site_restarts_nobody_for_it(shop):
     assert len(restart["steps"]) == 3 and not restart["remaining"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("option", ["-XX:+ExitOnOutOfMemoryError", "-XX:-ExitOnOutOfMemoryError"])
 def test_a_unit_of_0_7_with_the_users_own_choice_needs_no_restart(shop, option):
     start_as_version_0_7_did(shop, option)
@@ -351,6 +355,7 @@ def test_a_jar_with_other_content_is_named(shop):
 # --- no restart without the JARs
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("check_mode", [False, True])
 @pytest.mark.parametrize("change", ["restart", "full_restart"])
 def test_a_plan_restarts_no_member_if_a_jar_is_nowhere(shop, change, check_mode):
@@ -364,6 +369,7 @@ def test_a_jar_on_a_host_that_is_not_reached_is_no_evidence(shop):
     assert shop.refusals("restart") == ["jar_disk"]
 
 
+@pytest.mark.lengthy
 def test_a_remote_repository_may_have_the_jar(shop):
     shop.lose_jar()
     shop.hosts["n1"]["wanted"]["repositories"] = ["local", "remote:central"]
@@ -381,6 +387,7 @@ def test_aether_node_by_itself_refuses_too(shop, check_mode):
     assert "[no_artifact]" in error.value.message and calls == []
 
 
+@pytest.mark.lengthy
 def test_a_jar_in_the_clusters_repository_is_copied_before_a_restart(tmp_path):
     with SimCluster(3) as cluster:
         disks = LocalDisks(tmp_path, cluster.ids)

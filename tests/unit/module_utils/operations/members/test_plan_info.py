@@ -281,6 +281,7 @@ def test_a_plan_by_the_lists_on_disk():
 # --- from the plan to the cluster -----------------------------------------------------------------
 
 
+@pytest.mark.lengthy
 def test_three_members_become_five_and_three_again(monkeypatch):
     """Every step is done as role aether_roll does it, on hosts that start simulated nodes."""
     monkeypatch.setattr(arrival, "OUT_OF_SYNC_AFTER", 0.3)

@@ -1286,6 +1286,7 @@ def test_every_finding_has_a_case_for_each_of_its_plays():
     assert sorted(REMEDIES.keys() ^ {code for code, _play in walked}) == []
 
 
+@pytest.mark.lengthy
 def test_every_finding_is_in_the_table():
     """One that is missing there would be said to have no remedy."""
     source = ROOT / "plugins" / "module_utils"

@@ -138,6 +138,7 @@ def test_status_says_why_it_cannot_make_a_request(monkeypatch, options, reason):
     assert TOKEN not in str(status)
 
 
+@pytest.mark.lengthy
 def test_the_exporter_tells_a_failure_from_a_closed_port(exporter, cluster):
     cluster.set("n2", app_errors="cart")
     numbers = probed(exporter, cluster, n3=free_ports()[1])

@@ -62,6 +62,7 @@ def test_a_blueprint_that_the_product_removes_during_a_scale_down_comes_back(mon
         assert not cluster.unreachable("cart", "news")
 
 
+@pytest.mark.lengthy
 def test_the_minimum_that_a_killed_repair_has_lowered_comes_back(monkeypatch):
     def killed(*_move):
         raise KeyboardInterrupt
@@ -88,6 +89,7 @@ def test_a_stale_entry_that_blocks_a_higher_count_is_named():
             run(blueprint, cluster, artifact=artifact("cart"), instances=5, timeout=1.0)
 
 
+@pytest.mark.lengthy
 def test_a_restore_keeps_the_subscription_of_a_slice_that_the_cluster_added(monkeypatch, tmp_path):
     def with_dependency(*asked):
         document = read(*asked)

@@ -15,7 +15,7 @@ from support.clusters.outcomes import Outcomes
 from support.clusters.routed import artifact
 from support.plays.readme_plays import SLICES, readme_plays
 
-pytestmark = pytest.mark.usefixtures("quick_checks")
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
 
 
 def each(count):

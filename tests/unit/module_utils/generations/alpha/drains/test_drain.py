@@ -241,6 +241,7 @@ def test_check_mode_sends_nothing_and_tells_all(full):
     )
 
 
+@pytest.mark.lengthy
 def test_room_is_made_and_given_back(full):
     cluster, node = full, "n1"
     with Minimum(cluster, "n2", cart=2):
@@ -324,6 +325,7 @@ def test_a_deployment_and_a_member_down_are_refused_together(lab, monkeypatch):
     } and state(cluster, "n2") == "ON_DUTY"
 
 
+@pytest.mark.lengthy
 def test_a_slice_that_does_not_start_elsewhere_is_named_and_all_is_undone(lab):
     cluster = lab(4, cart=(3, 2))
     home = next(n for n in cluster.ids if n in slices(cluster)[CART][1])
@@ -345,6 +347,7 @@ def test_a_slice_that_does_not_start_elsewhere_is_named_and_all_is_undone(lab):
     assert slices(cluster)[CART][1][home] == "ACTIVE"
 
 
+@pytest.mark.lengthy
 def test_a_drain_that_is_stuck_ends_at_its_deadline_undone_with_counts_restored(lab):
     cluster = lab(cart=(3, 1))
     for node in cluster.ids:
@@ -361,6 +364,7 @@ def test_a_drain_that_is_stuck_ends_at_its_deadline_undone_with_counts_restored(
     )
 
 
+@pytest.mark.lengthy
 def test_a_drain_begun_by_hand_and_stuck_is_given_room(full):
     cluster = full
     cluster.post("n1", "/api/node/drain/n2")
@@ -383,6 +387,7 @@ def test_a_drain_begun_by_hand_and_stuck_is_given_room(full):
     assert settled(cluster) and slices(cluster)[CART][0] == 3
 
 
+@pytest.mark.lengthy
 def test_room_that_vanishes_during_the_drain_is_made_once(lab):
     """Another slice takes the free place between the look and the drain."""
     cluster = lab(cart=(2, 1))
@@ -455,6 +460,7 @@ def after_writes(cluster, hook, before=False, **given):
         return drain.run(session.params, session)
 
 
+@pytest.mark.lengthy
 def test_the_leader_is_killed_during_the_drain(lab):
     cluster = lab(5, switches={"slice_delay": 20.0}, cart=(3, 2))
     home = next(n for n in ("n2", "n3", "n4", "n5") if n in slices(cluster, "n2")[CART][1])
@@ -467,6 +473,7 @@ def test_the_leader_is_killed_during_the_drain(lab):
     )
 
 
+@pytest.mark.lengthy
 def test_the_draining_node_is_killed(lab):
     cluster = lab(4, switches={"slice_delay": 20.0}, cart=(2, 1))
     home = next(n for n in ("n2", "n3", "n4") if n in slices(cluster)[CART][1])
@@ -482,6 +489,7 @@ def test_the_draining_node_is_killed(lab):
     assert "is on duty after its next start" in error.message
 
 
+@pytest.mark.lengthy
 def test_counts_come_back_only_when_a_node_that_starts_has_started(lab, monkeypatch):
     """A write while it starts would leave it without state."""
     cluster = lab(4, cart=(4, 2))
@@ -507,6 +515,7 @@ def test_counts_come_back_only_when_a_node_that_starts_has_started(lab, monkeypa
     )
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("times", [1, 2])
 def test_a_drain_called_off_by_a_restart_is_started_again_once(lab, times):
     cluster = lab(4, switches={"slice_delay": 20.0}, cart=(2, 1))
@@ -537,6 +546,7 @@ def test_a_drain_called_off_by_a_restart_is_started_again_once(lab, times):
         )
 
 
+@pytest.mark.lengthy
 def test_a_lost_majority_is_said_and_what_is_left_is_finished_later(lab):
     """Nobody can be asked to undo it: the intent stays, and the next run works it off."""
     # The survivor asks for state later than the others. Else it may lose its own.
@@ -578,6 +588,7 @@ def test_a_lost_majority_is_said_and_what_is_left_is_finished_later(lab):
     )
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("switch", [{"error_but_applied": True}, {"hang_writes": "after"}])
 def test_an_answer_that_lies_or_never_comes_though_it_was_applied(lab, switch):
     cluster = lab(cart=(3, 2))
@@ -610,6 +621,7 @@ class Killed(BaseException):
     """What ends a process without another word: nothing in the operation catches it."""
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     "when, number, then",
     [
@@ -650,6 +662,7 @@ def test_killed_between_every_two_writes_then_run_again(full, number, when, then
     )
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("when, number", [("before", 0), ("after", 0)])
 def test_killed_while_it_is_put_back_then_run_again(full, when, number):
     cluster = full
@@ -697,6 +710,7 @@ def test_killed_and_drained_meanwhile(full):
     assert settled(full) and slices(full)[CART][0] == 3
 
 
+@pytest.mark.lengthy
 def test_what_an_interrupted_run_left_is_taken_back_when_it_is_refused_now(full, monkeypatch):
     killed_after(full, 0)
     monkeypatch.setattr(v1, "deployments", lambda client, endpoint: ["canary of x (DEPLOYING)"])
@@ -724,6 +738,7 @@ def test_deployments_that_cannot_be_told_are_refused_and_an_old_release_has_none
     assert drained(full, "n2", make_room=True, check_mode=True)["changed"]
 
 
+@pytest.mark.lengthy
 def test_killed_while_a_failed_drain_is_undone_then_another_is_drained(lab):
     cluster = lab(4, cart=(4, 2))
     for node in cluster.ids:
@@ -766,6 +781,7 @@ def test_a_step_of_something_longer_is_abandoned_when_a_later_run_finds_it(lab):
     )
 
 
+@pytest.mark.lengthy
 def test_counts_come_back_after_a_restart_has_put_the_node_on_duty(lab):
     cluster = lab(cart=(3, 1))
     drained(cluster, "n3", make_room=True)
@@ -788,6 +804,7 @@ def test_counts_come_back_after_a_restart_has_put_the_node_on_duty(lab):
     )
 
 
+@pytest.mark.lengthy
 def test_a_node_that_is_no_voter_any_more_leaves_no_count_that_nobody_can_reach(lab):
     cluster = lab(4, cart=(4, 1))
     drained(cluster, "n4", make_room=True, hold=False)

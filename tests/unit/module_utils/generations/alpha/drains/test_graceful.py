@@ -123,6 +123,7 @@ def test_no_request_fails_and_the_counts_come_back(tmp_path):
         assert [entry["instances"] for entry in blueprint["slices"]] == [3] * 3
 
 
+@pytest.mark.lengthy
 def test_routes_that_only_the_member_is_known_to_have_move_first(tmp_path):
     with shop(tmp_path, unloads="cart=n1 news=n3") as made:
         failures, result = restart(made, "n2")
@@ -130,6 +131,7 @@ def test_routes_that_only_the_member_is_known_to_have_move_first(tmp_path):
     assert (failures, drained) == ([], ["n3", "n1", "n2"])
 
 
+@pytest.mark.lengthy
 def test_a_drain_that_would_lose_routes_is_left_out_once(tmp_path):
     said = []
     with shop(tmp_path, {**PATHS, TAX: "/tax"}, unloads="cart=n1 news=n2 tax=n3") as made:
@@ -139,6 +141,7 @@ def test_a_drain_that_would_lose_routes_is_left_out_once(tmp_path):
         assert settled(made) == [(3, 3, 2)] * 3
 
 
+@pytest.mark.lengthy
 def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
     make_room, calls = owner.Owner.lower, []
 
@@ -155,6 +158,7 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
         assert settled(made) == [(3, 3, 2)] * 3
 
 
+@pytest.mark.lengthy
 def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):
     empty = owner.follow_drain
 
@@ -170,6 +174,7 @@ def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, mo
         assert settled(made) == [(3, 3, 2)] * 3
 
 
+@pytest.mark.lengthy
 def test_a_stale_entry_on_the_free_member_lowers_no_count_to_one(tmp_path):
     said = []
     with shop(tmp_path, ghosts=True) as made:
@@ -182,6 +187,7 @@ def test_a_stale_entry_on_the_free_member_lowers_no_count_to_one(tmp_path):
     assert "/api/scale" not in [action["path"] for action in result["actions"]]
 
 
+@pytest.mark.lengthy
 def test_all_waits_of_a_step_for_stale_entries_share_one_limit(tmp_path):
     with (
         shop(tmp_path, ghosts=True) as made,
@@ -198,6 +204,7 @@ def test_all_waits_of_a_step_for_stale_entries_share_one_limit(tmp_path):
         assert time.monotonic() - began < 3
 
 
+@pytest.mark.lengthy
 def test_room_that_a_stale_entry_has_taken_costs_no_attempt_to_drain(tmp_path, monkeypatch):
     """As on real nodes: the room is taken, then a drain is stuck, then the room is taken again."""
     blocked = iter([{TAX: 1}, {}, {TAX: 1}, {}])
@@ -215,6 +222,7 @@ def test_room_that_a_stale_entry_has_taken_costs_no_attempt_to_drain(tmp_path, m
     assert len(departures) == 2  # it stays in the load balancer while it waits for room
 
 
+@pytest.mark.lengthy
 def test_stale_entries_do_not_hold_it_up(tmp_path):
     with shop(tmp_path, ghosts=True) as made:
         said = []
@@ -222,6 +230,7 @@ def test_stale_entries_do_not_hold_it_up(tmp_path):
     assert not any("without a complete drain" in line for line in said)
 
 
+@pytest.mark.lengthy
 def test_a_drain_that_never_ends_is_given_up(tmp_path):
     with shop(tmp_path, stuck_drain=True) as made:
         said = []
@@ -238,6 +247,7 @@ def test_a_member_that_does_not_serve_stops_the_play(tmp_path, monkeypatch):
     assert caught.value.kind == "not_serving"
 
 
+@pytest.mark.lengthy
 def test_the_autoscaler_raises_a_minimum_right_before_the_count_is_lowered(tmp_path, monkeypatch):
     allow, pending = moves.Moves.allow, [TAX]
 
@@ -273,6 +283,7 @@ def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
     assert any("The routes of n1 cannot be read" in line for line in said)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("fails_after", "story"),
     [
@@ -335,6 +346,7 @@ def restart_while_growing(made):
     return marks
 
 
+@pytest.mark.lengthy
 def test_a_growing_step_leaves_the_balancer_late_and_loads_early(tmp_path):
     with shop(tmp_path) as made:
         assert restart_while_growing(made) == [([2, 2, 2], 0)]
@@ -348,6 +360,7 @@ def test_a_growing_step_leaves_the_balancer_also_without_a_drain(tmp_path, monke
         assert restart_while_growing(made) == [([3, 3, 3], 0)]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("kind", balancer.STAYS_IN)
 @pytest.mark.parametrize("can_drain", [True, False])
 def test_a_member_stays_if_the_others_leave_the_balancer_meanwhile(

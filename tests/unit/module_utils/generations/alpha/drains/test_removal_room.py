@@ -100,6 +100,7 @@ def test_the_counts_fall_before_the_first_step_as_the_plan_says(five, leaving):
     plays.assert_whole(3)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("leaving", "names"),
     [
@@ -118,6 +119,7 @@ def test_no_count_rises_again_for_a_route_on_a_leaving_member(five, leaving, nam
     plays.assert_whole(3)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("failing", ["note", "activate"])
 def test_a_failed_drain_before_the_first_step_does_not_end_the_removal(five, monkeypatch, failing):
     """It fails before the member is drained, or leaves that member off duty."""
@@ -159,6 +161,7 @@ def test_what_the_autoscaler_adds_goes_while_members_are_free(five):
     plays.assert_whole(3)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("unloads", "command", "instances"),
     [

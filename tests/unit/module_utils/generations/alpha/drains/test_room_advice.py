@@ -16,7 +16,7 @@ from support.clusters.outcomes import Outcomes
 from support.clusters.routed import artifact
 from support.plays.readme_plays import ReadmePlays
 
-pytestmark = pytest.mark.usefixtures("quick_checks")
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
 
 LEDGER = artifact("ledger")
 

@@ -19,7 +19,7 @@ from support.clusters.outcomes import Outcomes
 from support.clusters.routed import artifact
 from support.plays.readme_plays import readme_plays
 
-pytestmark = pytest.mark.usefixtures("quick_checks")
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
 
 REPEATED_WITHIN = repeated_writes.REPEATED_WITHIN  # before unit_clock.py shortens it
 

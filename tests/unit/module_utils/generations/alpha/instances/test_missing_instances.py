@@ -84,6 +84,7 @@ def test_a_slice_that_was_given_up_has_all_its_instances_again(shop):
     shop.wait(lambda: instances(shop)[CART] == ["ACTIVE"] * 3, "three instances")
 
 
+@pytest.mark.lengthy
 def test_a_blueprint_with_more_than_slices_keeps_the_number(shop):
     """It is applied as it was written, with the number of instances in its file."""
     text = to_toml(from_data(SHOP["id"], SHOP["slices"])[0]) + '\n[config]\ncurrency = "EUR"\n'
@@ -138,6 +139,7 @@ def test_a_blueprint_that_goes_while_instances_start_is_no_success():
         quorum_check.fail_if_removed(before, cluster_of(member("n1", ["n1"])))
 
 
+@pytest.mark.lengthy
 def test_the_next_restart_waits_until_they_run_again(shop):
     """Each restart would cost one more instance."""
     give_up(shop, "n2")
@@ -152,6 +154,7 @@ def test_the_next_restart_waits_until_they_run_again(shop):
     assert at_the_stop[0] == ["ACTIVE"] * 3
 
 
+@pytest.mark.lengthy
 def test_a_number_that_the_autoscaler_lowers_during_a_restart_comes_back(shop):
     shop.set("n1", autoscaler_caps=True)
     before, n3, said = numbers(shop), Host(shop, "n3"), []
@@ -191,6 +194,7 @@ def test_a_new_leader_that_goes_by_the_blueprint_gets_the_wanted_number(shop):
     assert "had 2 of 1 instances" in said and instances(shop, "n2")[CART] == ["ACTIVE"]
 
 
+@pytest.mark.lengthy
 def test_an_instance_that_the_autoscaler_adds_for_a_member_that_leaves_is_taken_back():
     with SimCluster(5) as five:
         five.start_all()

@@ -143,6 +143,7 @@ def test_the_end_of_a_drain_keeps_a_count_that_has_risen_since():
         assert numbers(cluster)[0] == 4
 
 
+@pytest.mark.lengthy
 def test_a_step_gives_the_reason_of_a_rejected_blueprint_in_the_last_lines(tmp_path, monkeypatch):
     with readme_plays(tmp_path) as plays:
         reject_blueprints(monkeypatch)
@@ -151,6 +152,7 @@ def test_a_step_gives_the_reason_of_a_rejected_blueprint_in_the_last_lines(tmp_p
         Outcomes(plays).assert_whole({CART: 3, artifact("mail"): 3})
 
 
+@pytest.mark.lengthy
 def test_a_minimum_that_cannot_be_restored_stays_owed_and_blocks_no_playbook(tmp_path):
     with readme_plays(tmp_path) as plays:
         plays.drain(name="n2", make_room=True)
@@ -175,6 +177,7 @@ def test_a_lowered_count_stays_lowered_under_a_new_leader(text):
         assert not run(blueprint, cluster, content=text, slice_instances="100%")["changed"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("share", ["80%", None], ids=["held", "the default minimum"])
 def test_a_version_leaves_with_its_count_as_its_minimum(tmp_path, monkeypatch, share):
     def note_numbers(_executor, *arguments):

@@ -23,6 +23,8 @@ from support.clusters.fakes import parameters
 from support.clusters.routed import RoutedCluster, artifact
 from support.plays.simulated_plays import April
 
+pytestmark = pytest.mark.lengthy
+
 MAIL = artifact("mail")
 REPEATED_WITHIN = repeated_writes.REPEATED_WITHIN  # before unit_clock.py shortens it
 MORE_MAIL = [owner.Move("add", MAIL)]

@@ -83,6 +83,7 @@ def counts(cluster, *names):
     return [len(cluster.hosts(name)) for name in names]
 
 
+@pytest.mark.lengthy
 def test_status_names_lost_routes_and_the_repair_brings_them_back():
     with routed_cluster(5, {"cart": 2}) as cluster:
         cluster.lose_routes()
@@ -98,6 +99,7 @@ def test_status_names_lost_routes_and_the_repair_brings_them_back():
         assert not run(repair_routes, cluster)["changed"]
 
 
+@pytest.mark.lengthy
 def test_a_removal_makes_room_for_a_repair_that_a_stale_entry_would_block(monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 9000.0)  # no instance is replaced later
@@ -111,6 +113,7 @@ def test_a_removal_makes_room_for_a_repair_that_a_stale_entry_would_block(monkey
         assert not cluster.unreachable("cart")
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("wanted", "minimum"),
     [
@@ -137,6 +140,7 @@ def test_a_stale_entry_on_the_only_free_member_does_not_block_the_repair(
         assert cluster.wait_for_entry("cart", "UNLOADING") == member
 
 
+@pytest.mark.lengthy
 def test_scaling_that_a_stale_active_entry_blocks_names_the_remedy():
     with routed_cluster(3, {"cart": 3}) as cluster:
         entry = {f"instance/{artifact('cart')}/n3": None}
@@ -147,6 +151,7 @@ def test_scaling_that_a_stale_active_entry_blocks_names_the_remedy():
             change(cluster, artifact=artifact("cart"), instances=3, timeout=22)
 
 
+@pytest.mark.lengthy
 def test_the_stale_entry_of_one_drain_does_not_refuse_the_next(monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     with routed_cluster(5, {"cart": 2}, ghosts=True) as cluster:
@@ -231,6 +236,7 @@ def test_a_blueprint_that_runs_is_applied_twice_so_that_no_later_failure_removes
         assert paths.count("/api/blueprint") == 2
 
 
+@pytest.mark.lengthy
 def test_a_count_below_its_blueprint_is_restored_as_it_was_saved(tmp_path):
     path = str(tmp_path / "state")
     with routed_cluster(3, {"news": 3}) as cluster:
@@ -249,6 +255,7 @@ def test_a_count_below_its_blueprint_is_restored_as_it_was_saved(tmp_path):
         assert not run(state, cluster, path=path, stable_for=0.0)["changed"]
 
 
+@pytest.mark.lengthy
 def test_a_smaller_cluster_gets_only_the_scaled_instances_that_fit(tmp_path):
     path = str(tmp_path / "state")
     with routed_cluster(5, {"cart": 2, "news": 3, "tax": 2}) as cluster:
@@ -265,6 +272,7 @@ def test_a_smaller_cluster_gets_only_the_scaled_instances_that_fit(tmp_path):
         assert not run(state, cluster, path=path, max_instances=3)["changed"]
 
 
+@pytest.mark.lengthy
 def test_removing_an_application_that_runs_everywhere_costs_no_route():
     with routed_cluster(5, {"cart": 3, "news": 2}) as cluster:
         cluster.deploy("blog", posts=5)
@@ -273,6 +281,7 @@ def test_removing_an_application_that_runs_everywhere_costs_no_route():
         assert counts(cluster, "cart", "news", "posts") == [3, 2, 0]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("minimum", [1, pytest.param(3, marks=pytest.mark.slow)])
 def test_a_new_version_on_every_member_costs_other_slices_no_route(minimum):
     with routed_cluster(5, {"cart": 3, "news": 2}) as cluster:
@@ -287,6 +296,7 @@ def test_a_new_version_on_every_member_costs_other_slices_no_route(minimum):
         assert len(cluster.hosts("posts", "2.0.0")) == 5
 
 
+@pytest.mark.lengthy
 def test_a_version_that_needs_every_member_announces_its_gap_and_repairs_it():
     said = []
     with routed_cluster(5, {"cart": 2}) as cluster:
@@ -300,6 +310,7 @@ def test_a_version_that_needs_every_member_announces_its_gap_and_repairs_it():
     assert any("Requests to cart may fail for a few seconds" in line for line in said)
 
 
+@pytest.mark.lengthy
 def test_a_new_version_of_one_slice_keeps_the_others_of_its_blueprint():
     with routed_cluster(3, {"cart": 3, "news": 2}) as cluster:
         text = blueprint("shop", cart=3, news=2).replace("cart:1.0.0", "cart:2.0.0")
@@ -310,6 +321,7 @@ def test_a_new_version_of_one_slice_keeps_the_others_of_its_blueprint():
         assert table.split()[-4:] == ["cart", "1.0.0", "2.0.0", "3"]
 
 
+@pytest.mark.lengthy
 def test_scaling_stops_at_the_last_safe_count_and_continues_after_a_restart():
     with routed_cluster(3, {"cart": 3}) as cluster:
         cluster.lose_routes()
@@ -326,6 +338,7 @@ def test_scaling_stops_at_the_last_safe_count_and_continues_after_a_restart():
         assert counts(cluster, "cart") == [2]
 
 
+@pytest.mark.lengthy
 def test_scaling_that_only_removes_extra_instances_says_what_it_did():
     with routed_cluster(5, {"cart": 2, "news": 3}) as cluster:
         note = extra_instances.as_note({artifact("news"): extra_instances.Extra(2, 3)})
@@ -388,6 +401,7 @@ def test_a_slice_that_the_autoscaler_has_changed_goes_with_its_blueprint(counts_
         assert counts(cluster, "cart") == [0]
 
 
+@pytest.mark.lengthy
 def test_lost_routes_of_a_slice_without_a_blueprint_do_not_stop_its_restore(tmp_path):
     saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
     with routed_cluster(5, {"cart": 2}) as cluster:
@@ -403,6 +417,7 @@ def test_lost_routes_of_a_slice_without_a_blueprint_do_not_stop_its_restore(tmp_
         assert not cluster.unreachable("cart")
 
 
+@pytest.mark.lengthy
 def test_the_override_unloads_and_then_repairs():
     with routed_cluster(5, {"cart": 5}) as cluster:
         cluster.lose_routes()
@@ -411,6 +426,7 @@ def test_the_override_unloads_and_then_repairs():
         assert counts(cluster, "cart") == [2]
 
 
+@pytest.mark.lengthy
 def test_a_drain_of_the_only_known_host_moves_a_forgotten_one_first():
     with routed_cluster(5, {"cart": 2, "news": 2, "tax": 2}) as cluster:
         cluster.lose_routes()
@@ -484,6 +500,7 @@ def drain_for_routes(guard, member):
     guard._follow(lambda _planner: None if guard.drained else next(planned))
 
 
+@pytest.mark.lengthy
 def test_a_member_stays_free_although_its_stale_entry_has_raised_a_count(monkeypatch):
     follow = owner.follow_drain
 
@@ -503,6 +520,7 @@ def test_a_member_stays_free_although_its_stale_entry_has_raised_a_count(monkeyp
         assert member not in cluster.hosts("cart")
 
 
+@pytest.mark.lengthy
 def test_undoing_the_autoscaler_costs_no_route():
     names = ("cart", "news")
     with routed_cluster(5, {"cart": 1, "news": 1}) as cluster:
@@ -534,6 +552,7 @@ def test_a_route_whose_hosts_are_not_connected_to_a_member_is_lost_there(monkeyp
             assert [loss.member for loss in routes.read_routing(reading).lost()] == [member]
 
 
+@pytest.mark.lengthy
 def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path):
     with routed_cluster(3, {"cart": 3}) as cluster:
         cluster.lose_routes()
@@ -563,6 +582,7 @@ def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path
     assert saved.blueprints[0].slices[0].instances == 2
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("keeper", ["n1", pytest.param("n3", marks=pytest.mark.slow)])
 def test_no_keeper_makes_another_repair_while_routes_are_lost(keeper):
     with routed_cluster(3, {"cart": 2}) as cluster:
@@ -596,6 +616,7 @@ def test_a_damaged_or_outdated_note_names_no_extra_instance(note):
     assert extra_instances.from_note({extra_instances.NOTE: note}, {"a": 3}) == {}
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("unloaded", ["n1", pytest.param("n2", marks=pytest.mark.slow)])
 def test_an_extra_instance_neither_stops_a_drain_nor_becomes_a_wanted_one(unloaded):
     with routed_cluster(3, {"cart": 3, "notes": 2}, unloads=f"notes={unloaded}") as cluster:

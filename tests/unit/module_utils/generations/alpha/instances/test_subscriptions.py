@@ -127,6 +127,7 @@ def test_a_lower_count_that_is_carried_out_twice_costs_no_subscription(monkeypat
         assert len(cluster.hosts("mail")) == 1
 
 
+@pytest.mark.lengthy
 def test_a_count_that_may_cost_routes_costs_no_subscription():
     with shop(3, {"cart": 3, "mail": 3}) as cluster:
         cluster.lose_routes()
@@ -136,6 +137,7 @@ def test_a_count_that_may_cost_routes_costs_no_subscription():
         assert len(cluster.hosts("mail")) < 3
 
 
+@pytest.mark.lengthy
 def test_a_subscriber_without_routes_is_protected_too():
     with shop(3, {"cart": 3, "mail": 3}, routed="") as cluster:
         with every_subscription_kept(cluster):
@@ -156,6 +158,7 @@ def test_a_restore_of_another_version_of_a_subscriber_announces_its_gap(tmp_path
         assert cluster.losing("cart", "mail") == []
 
 
+@pytest.mark.lengthy
 def test_undoing_the_autoscaler_costs_no_subscription():
     with shop(3, {"cart": 3, "mail": 1}, routed="") as cluster:
         cluster.autoscale_to("mail", 3)
@@ -166,6 +169,7 @@ def test_undoing_the_autoscaler_costs_no_subscription():
             cluster.wait_for_count("mail", 1)
 
 
+@pytest.mark.lengthy
 def test_aether_drain_costs_no_subscription():
     with shop(3, {"cart": 3, "mail": 3, "audit": 2}, routed="") as cluster:
         member = cluster.hosts("audit")[-1]
@@ -201,6 +205,7 @@ def test_an_instance_that_a_new_leader_has_added_goes_without_the_subscription(b
         assert len(cluster.hosts("mail")) == 2
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("by", ["a step", pytest.param("a keeper", marks=pytest.mark.slow)])
 def test_a_drain_before_a_stop_costs_no_subscription(by):
     with shop(5, {"cart": 2, "mail": 3}) as cluster:
@@ -237,6 +242,7 @@ def test_a_step_that_cannot_protect_a_subscription_does_not_drain():
         assert member in cluster.hosts("mail")
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("how", ["scaling", pytest.param("drain", marks=pytest.mark.slow)])
 def test_status_names_a_lost_subscription_and_the_repair_brings_it_back(how):
     with shop(3, {"cart": 1, "mail": 2}, routed="") as cluster:
@@ -286,6 +292,7 @@ def test_a_keeper_repairs_what_the_autoscaler_has_unloaded():
         assert cluster.losing("cart", "mail") == []
 
 
+@pytest.mark.lengthy
 def test_an_override_that_was_left_is_named_never_saved_and_removed(tmp_path):
     path = str(tmp_path / "state")
     with shop(3, {"cart": 3, "mail": 3}) as cluster:
@@ -310,6 +317,7 @@ def test_a_keeper_removes_an_override_that_stays_although_the_lock_is_held(monke
         assert overrides(cluster) == {}
 
 
+@pytest.mark.lengthy
 def test_a_publisher_that_has_started_under_an_override_is_found_and_replaced():
     with shop(3, {"cart": 1, "mail": 1}, publishers="cart=messaging.orders") as cluster:
         for member in cluster.ids:

@@ -37,6 +37,7 @@ def carry_out(model, inventory, steps):
         model.follow(step)
 
 
+@pytest.mark.lengthy
 @settings(max_examples=80, deadline=None)
 @given(growths())
 def test_every_drain_has_room_and_the_new_node_is_drained_last(growth):
@@ -58,6 +59,7 @@ def test_every_drain_has_room_and_the_new_node_is_drained_last(growth):
     assert model.lists == dict.fromkeys(inventory, inventory)
 
 
+@pytest.mark.lengthy
 @settings(max_examples=25, deadline=None)
 @given(growths(), st.booleans())
 def test_a_stop_after_any_step_or_within_it_is_resumed(growth, is_within):

@@ -80,6 +80,7 @@ def test_the_lowest_id_of_a_short_list_leads_and_spoils_the_previous_leaders_syn
     assert not start_by_hand(april.cluster, "n1", ["a4", "n1", "n2", "n3", "n5"])
 
 
+@pytest.mark.lengthy
 def test_no_count_is_lowered_and_the_counts_rise_with_the_second_new_node(april):
     plan = plan_of(april)
     steps = plan["steps"]
@@ -121,6 +122,7 @@ def test_status_says_how_to_resume_beside_a_short_list(april):
     assert list(joining["raised_counts"].values()) == [4]
 
 
+@pytest.mark.lengthy
 def test_a_first_node_that_is_out_of_sync_stops_and_the_fallback_succeeds(april):
     plan = plan_of(april)
     start = april.cluster.start
@@ -160,6 +162,7 @@ def test_ctrl_c_waits_while_a_host_starts_or_restarts_its_node(april):
     assert is_deferred == [True, True]
 
 
+@pytest.mark.lengthy
 def test_a_stuck_slice_holds_back_no_other():
     with routed.routed_cluster(5, SLICES, time_factor=1.0) as cluster:
         cluster.set("n1", stuck_loads=1)

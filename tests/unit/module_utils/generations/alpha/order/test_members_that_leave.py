@@ -105,6 +105,7 @@ def test_member_that_is_back_on_duty_still_lacks_its_address(members, has_event)
     assert order(plan(plays, remove=["n5", "n4"])).startswith("stop n4")
 
 
+@pytest.mark.lengthy
 def test_missed_connection_stops_the_change_and_the_next_plan_restores_it(members):
     plays = members(5)
     plays.cluster.defaults["misses_peer"] = "n4"
