@@ -64,7 +64,7 @@ OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(
 # they must not be slowed down further.
 CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 CLUSTERS = min(max(3, CORES * 3 // 2), 6)
-ON_HOSTS = f"-v --durations=100 -n {CLUSTERS} --no-loadscope-reorder"
+ON_HOSTS = f"-v --durations=100 -n {CLUSTERS}"
 UNIT = "tests/unit tests/released"
 # Without sys.monitoring, it would cost a third of the time.
 COVERAGE = f"--cov={QUORUM} --cov-report=term --cov-fail-under=95" if HAS_MONITORING else ""
