@@ -120,12 +120,6 @@ PARTS = (
         settings=(RETRY_MARKED,),
     ),
     Part(
-        "overrides",
-        "only its own variable lifts a refusal of a playbook, or allows a loss",
-        f"tests/gates -m overrides -n {CLUSTERS} --dist=load",
-        settings=(RETRY_MARKED,),
-    ),
-    Part(
         "lengthy",
         "the longer unit tests, such as those that move instances, and longer rules of the tree",
         f"{UNIT} tests/tree tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
@@ -138,6 +132,12 @@ PARTS = (
         "switchover",
         "one switchover under requests, and a second run without a change",
         f"tests/faults/{SWITCHOVER} -v",
+    ),
+    Part(
+        "overrides",
+        "only its own variable lifts a refusal of a playbook, or allows a loss",
+        f"tests/gates -m overrides -n {CLUSTERS} --dist=load",
+        settings=(RETRY_MARKED,),
     ),
     Part(
         "plays",
