@@ -47,7 +47,14 @@ def pytest_cmdline_main(config):
     """A pytest without files uses all cores, unless -n says otherwise."""
     is_whole_run = config.args_source != config.ArgsSource.ARGS and not hasattr(config, "workerinput")
     if is_whole_run and config.option.numprocesses is None:
-        config.option.numprocesses = "logical"
+        config.option.numprocesses = "auto"
+
+
+@pytest.hookimpl(wrapper=True, optionalhook=True)
+def pytest_xdist_auto_num_workers(config):
+    """-n auto has one worker more than -n logical, because the gates wait half of their time."""
+    cores = yield
+    return cores + 1 if config.option.numprocesses == "auto" else cores
 
 
 def pytest_configure(config):

@@ -87,7 +87,7 @@ class Part:
 PARTS = (
     Part(
         "tree",
-        "ruff, mypy, and what must or must not be in the tree",
+        "ruff, and what must or must not be in the tree",
         f"tests/tree --ignore={LINT} -m 'not slow and not lengthy'",
         always=True,
         beside=True,
@@ -121,7 +121,7 @@ PARTS = (
     ),
     Part(
         "lengthy",
-        "the longer unit tests, such as those that move instances, and longer rules of the tree",
+        "the longer unit tests, such as those that move instances, and mypy and other rules",
         f"{UNIT} tests/tree tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
         beside=True,
     ),

@@ -10,6 +10,7 @@ import subprocess
 import tomllib
 from pathlib import Path
 
+import pytest
 from support.files.python_tools import ROOT, run
 
 HERE = Path(".dev/collections/ansible_collections/pragmatica/aether")  # this clone as a collection
@@ -33,6 +34,7 @@ def test_linter():
     assert code == 0, output
 
 
+@pytest.mark.lengthy
 def test_type_checker():
     plugins = [str(HERE / n) for n in tracked("plugins", "playbooks") if n not in EXCEPTIONS]
     programs = [n for n in tracked("roles") if n not in EXCEPTIONS]

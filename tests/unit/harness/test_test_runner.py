@@ -111,6 +111,7 @@ def outcome_of_sample(folder, *options, **more_settings):
     return read_outcome(folder / "report.xml", done.returncode)
 
 
+@pytest.mark.lengthy
 def test_only_set_ups_and_timeouts_are_retried_and_named(tmp_path):
     outcome = outcome_of_sample(tmp_path, "--tb=line")
     assert str(outcome) == "2 passed, 7 failed, 3 retried, 1 skipped"

@@ -103,7 +103,6 @@ def test_another_node_is_not_stopped(machine, runs, active, fails):
     assert not fails or "runs n2, not n3" in answer["msg"]
 
 
-@pytest.mark.lengthy
 def test_former_files_and_the_former_release_come_back(machine):
     old, fence = machine.file("unit", "old", mode="0600"), machine.file("fence", "closed")
     machine.run(files=[old, fence], release="old")

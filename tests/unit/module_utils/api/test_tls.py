@@ -173,12 +173,12 @@ def cluster():
         yield made
 
 
-@pytest.mark.lengthy
 def test_a_cluster_with_tls_is_gated_with_the_secret_alone(cluster):
     result = run(quorum_check, cluster, cluster_secret=SECRET, require="complete", timeout=10.0)
     assert result["quorum"]["have"] == 3 and result["cluster"]["leader"] == "n1"
 
 
+@pytest.mark.lengthy
 def test_every_member_is_named_with_what_is_wrong(cluster):
     for options, part in (({"cluster_secret": ANOTHER}, "comes from an unknown authority"), ({}, "comes from an unknown authority")):
         with pytest.raises(AetherError) as caught:

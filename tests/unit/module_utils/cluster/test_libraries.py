@@ -77,6 +77,7 @@ def test_libraries_and_called_slices_reach_each_host_or_are_refused(cluster):
     assert "load first: 1.0.0-rc1" in error.value.message
 
 
+@pytest.mark.lengthy
 def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster):
     """A library stays for good."""
 

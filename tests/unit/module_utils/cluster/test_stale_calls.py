@@ -92,6 +92,7 @@ def test_a_slice_that_nobody_calls_needs_no_repair():
         assert run(info, cluster)["routes"]["problems"] == []
 
 
+@pytest.mark.lengthy
 def test_the_count_is_set_again_if_the_leader_has_missed_the_removal():
     with shop(3, {"cart": 3, "mail": 3}, routed="") as cluster, connect(cluster) as writing:
         writing.observe()

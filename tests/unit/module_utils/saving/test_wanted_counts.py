@@ -35,7 +35,6 @@ def saved_counts(hosts):
     return {hosts.saved(node).counts[CART] for node in hosts.keepers}
 
 
-@pytest.mark.lengthy
 def test_a_count_that_a_drain_has_lowered_is_not_saved_but_a_real_change_is(hosts):
     before = hosts.versions()
     note_drain(hosts, hosts.keepers, restore={CART: {"from": 2, "to": 1}})

@@ -82,7 +82,6 @@ def play(hosts, run, inside):
         yield
 
 
-@pytest.mark.lengthy
 @settings(max_examples=400)
 @given(
     size=st.integers(2, 5),

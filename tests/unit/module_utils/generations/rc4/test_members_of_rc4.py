@@ -305,7 +305,6 @@ def test_a_successor_without_a_seat_costs_one_member_only(formed):
     assert site.touched == ["n2"] and site.world.witness.spans == []
 
 
-@pytest.mark.lengthy
 def test_no_member_stops_after_another_has_died(formed):
     site = formed(5)
     first = site.plan("restart")["steps"][0]

@@ -65,7 +65,6 @@ def test_what_is_wrong_is_said_at_once(config, parts):
     assert len(sentences) == len(parts) and all(any(part in sentence for sentence in sentences) for part in parts), sentences
 
 
-@pytest.mark.lengthy
 @given(st.text(min_size=6), st.lists(st.fixed_dictionaries({"key": st.text(min_size=6), "name": st.text(), "role": st.sampled_from(["VIEWER", "ADMIN", "?"])}), max_size=4), st.booleans(), st.sampled_from(["v1", "runbook", "auto"]))
 def test_no_sentence_has_a_secret_in_it(secret, keys, tls, api):
     said = " ".join(found(api=api, tls=tls, cluster_secret=secret, api_keys=keys))

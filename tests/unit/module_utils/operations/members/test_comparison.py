@@ -355,7 +355,6 @@ def test_a_jar_with_other_content_is_named(shop):
 # --- no restart without the JARs
 
 
-@pytest.mark.lengthy
 @pytest.mark.parametrize("check_mode", [False, True])
 @pytest.mark.parametrize("change", ["restart", "full_restart"])
 def test_a_plan_restarts_no_member_if_a_jar_is_nowhere(shop, change, check_mode):

@@ -28,6 +28,7 @@ def test_a_slice_is_busy_with_more_than_half_of_the_longest_time():
     assert busy_slices.busiest({"cart": Calls()}) == set()
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(("busy", "still_loaded"), [("cart", ["cart", "mail"]), ("mail", ["mail"])])
 def test_it_leaves_between_the_replacement_and_the_unload(monkeypatch, busy, still_loaded):
     def leave_balancer():

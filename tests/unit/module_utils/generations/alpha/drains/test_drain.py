@@ -819,6 +819,7 @@ def test_a_node_that_is_no_voter_any_more_leaves_no_count_that_nobody_can_reach(
     )
 
 
+@pytest.mark.lengthy
 def test_an_intent_kept_elsewhere_is_finished_like_one_of_our_own(lab):
     cluster = lab(cart=(3, 1))
     drained(cluster, "n3", make_room=True)

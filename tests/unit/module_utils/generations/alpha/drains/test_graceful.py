@@ -111,6 +111,7 @@ def test_without_a_drain_calls_fail_on_the_other_members(tmp_path):
     assert "Target node departed" in failures[0]
 
 
+@pytest.mark.lengthy
 def test_no_request_fails_and_the_counts_come_back(tmp_path):
     with shop(tmp_path, forgets_scaling=True) as made:
         for name in ("n2", "n1"):
@@ -271,6 +272,7 @@ def test_surplus_instances_do_not_raise_the_count():
     assert moves.without_room(view, "n3") == {TAX: 3}
 
 
+@pytest.mark.lengthy
 def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
     def unreadable(*_asked):
         raise EndpointTrouble("hanging", "no answer")

@@ -86,6 +86,7 @@ def five(tmp_path, monkeypatch):
         )
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("leaving", ["n5,n4", pytest.param("n5,n1", marks=slow)])
 def test_the_counts_fall_before_the_first_step_as_the_plan_says(five, leaving):
     plays = five(forgets_scaling=True)

@@ -185,6 +185,7 @@ def test_a_former_version_that_the_autoscaler_starts_during_a_restart_is_replace
     assert instances(shop) == {CART: ["ACTIVE"] * 3} and numbers(shop) == (3, 1)
 
 
+@pytest.mark.lengthy
 def test_a_new_leader_that_goes_by_the_blueprint_gets_the_wanted_number(shop):
     run(blueprint, shop, artifact=CART, instances=1)
     shop.set("n2", forgets_scaling=True)

@@ -166,6 +166,7 @@ def test_a_minimum_that_cannot_be_restored_stays_owed_and_blocks_no_playbook(tmp
         Outcomes(plays).assert_whole({CART: 3, artifact("mail"): 3})
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("text", [SHOP, SHOP + SECTION], ids=["maven", "sections"])
 def test_a_lowered_count_stays_lowered_under_a_new_leader(text):
     with routed_cluster(3, {"cart": 3}, routed="", forgets_scaling=True) as cluster:
@@ -226,6 +227,7 @@ def test_site_warns_of_a_minimum_that_0_11_may_have_written():
         assert numbers(cluster) == (3, 1)
 
 
+@pytest.mark.lengthy
 def test_no_minimum_is_written_while_that_is_unsafe():
     """A write would leave the member that starts out of sync."""
     with routed_cluster(4, {"cart": 3}, routed="") as cluster:

@@ -164,6 +164,7 @@ def test_the_stale_entry_of_one_drain_does_not_refuse_the_next(monkeypatch):
         assert not cluster.get(second, "/api/node/slices")
 
 
+@pytest.mark.lengthy
 def test_a_replacement_that_frees_no_member_is_tried_again_at_once(monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 0.0)

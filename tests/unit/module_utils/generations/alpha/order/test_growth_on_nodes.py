@@ -190,6 +190,7 @@ def test_scale_slices_fails_only_after_it_has_raised_the_other_slices(rolls_back
     assert "run the same command again" in failure.value.message
 
 
+@pytest.mark.lengthy
 def test_a_count_that_cannot_be_restored_holds_back_no_other(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     set_count = moves.Moves.set_count
