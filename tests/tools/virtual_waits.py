@@ -175,7 +175,7 @@ def _is_alive(real, thread):
 class ThreadsOnDemand(concurrent.futures.thread.ThreadPoolExecutor):
     """The caller does a job when it asks for its result. If one has to wait, the others start.
 
-    Most answers come at once, and threads would be a quarter of their cost.
+    Most answers come at once, and threads would be much of their cost.
     """
 
     def __init__(self, max_workers):
