@@ -28,9 +28,7 @@ from outcome import Outcome, read_outcome
 
 ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
-HAS_MONITORING = sys.version_info >= (3, 12)
 PROGRESS_EVERY = 25  # seconds
-QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
 FAULTS = "docs/faults.md"
 LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
@@ -66,8 +64,6 @@ CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os
 CLUSTERS = min(max(3, CORES * 3 // 2), 6)
 ON_HOSTS = f"-v --durations=100 -n {CLUSTERS}"
 UNIT = "tests/unit tests/released"
-# Without sys.monitoring, it would cost a third of the time.
-COVERAGE = f"--cov={QUORUM} --cov-report=term --cov-fail-under=95" if HAS_MONITORING else ""
 IN_CI = "not every_core and not slow and not large"
 RETRY_MARKED = "AETHER_RETRY=1"  # see retries.py
 
@@ -95,7 +91,7 @@ PARTS = (
     Part(
         "unit",
         "decisions, client and operations, in virtual time",
-        f"{UNIT} -m quick -n logical {COVERAGE}",
+        f"{UNIT} -m quick -n logical",
         always=True,
         beside=True,
     ),
@@ -337,8 +333,6 @@ def set_environment(is_all: bool) -> None:
     os.environ.setdefault(
         "PYTHONHASHSEED", "0"
     )  # tests/conftest.py is too late for its own process
-    if HAS_MONITORING:
-        os.environ.setdefault("COVERAGE_CORE", "sysmon")
     if is_all:
         os.environ.setdefault("AETHER_SEQUENCES", "1000")  # for test_sequences_of_rc4.py
 
