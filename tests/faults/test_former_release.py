@@ -141,7 +141,9 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
 
 @pytest.mark.parametrize("generation", ["april", "rc4"])
 @pytest.mark.parametrize(
-    "commit", ["986567a9", "e93678c7", "63bdbb3a"], ids=["0.8.0", "0.9.0", "0.10.0"]
+    "commit",
+    ["986567a9", "e93678c7", "63bdbb3a", "f5b48af8"],
+    ids=["0.8.0", "0.9.0", "0.10.0", "0.13.0"],
 )
 def test_a_recent_cluster_shows_no_drift_and_its_state_is_restored(tmp_path, commit, generation):
     with Rc4Lab("t-recent", THREE, tmp_path, 0.2) as lab:
