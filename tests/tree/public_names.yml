@@ -664,10 +664,11 @@ results:
      default_group, digests, drains, drop_ins, enabled, fenced, foreign, full_restart, group_exists,
      hangs, has_drains, has_secrets, has_states, interrupted_run, jar_releases, java, java_version,
      keeper_collection, keeper_disabled, last_id, left_behind, machine, maintained_at, makes_group,
-     marker, masked, node_id, obstacles, other_nodes, paths, peers, permissions, python, release,
-     releases, reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
-     saved_states, secret_digest, setting_digests, shared_folders, slice_jars, stale_lock, standby,
-     state_reports, unfinished_step, unit_digests, user_exists]
+     marker, masked, node_id, obstacles, other_nodes, paths, peers, permissions, ports_of_others, python,
+     release, releases, reload_needed, removable, repositories, restart_since, restarted_for,
+     running_jar, saved_states, secret_digest, setting_digests, shared_folders, slice_jars,
+     stale_lock, standby, state_reports, unfinished_step, unit_digests, unprivileged_port_start,
+     user_exists]
   aether_info:
     [actions, answer, api, application, attention, cluster, complete, document, endpoints, failure,
      has_minimum, imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum,
