@@ -5,9 +5,9 @@ release_summary: |
   were deleted from the inventory before their removal, the playbooks advised stopping them, after
   which the cluster could lose no further member. Both are now refused, with the commands that help.
 
-  The plan of a graceful change names each member that may stop without a drain. ``replace_node``
-  keeps two of three members serving during its second restart, and making room for a drain no
-  longer lets Aether's autoscaler unload a subscriber.
+  The plan of a graceful change names each member whose step may lack a drain. ``replace_node``
+  keeps two of three members serving during its second restart. Making room for a drain lowers a
+  slice's minimum only right before its unload, which gives Aether's autoscaler less time to interfere.
 
   Run ``site`` and ``monitoring`` once after the upgrade. No node restarts for that.
   ``docs/site/upgrade-the-collection.md`` has the steps.
@@ -17,7 +17,7 @@ known_issues:
     key with the role ADMIN can change a slice's minimum.
   - >-
     On the April builds, an upgrade of three members that each run every slice may have to stop two of
-    them without a drain. The plan names them. In both runs on real nodes, about 25 requests failed,
+    them without a drain. The plan names them. In two runs on real nodes, 25 and 27 requests failed,
     where our limit is 5. Use ``switchover`` if you cannot afford that.
   - >-
     When ``replace_node`` gives one of three members a new address, one other member restarts without a
@@ -32,8 +32,9 @@ known_issues:
     Now and then a drain makes Aether remove a whole application. The playbook then fails, and the
     application is down until the keepers have deployed it again.
   - >-
-    Each unload of a subscriber can lose single messages. ``docs/site/lost-messages.md`` lists the losses
-    that the collection cannot prevent.
+    Each unload of a subscriber can lose single messages. If the autoscaler lowers a count while a
+    playbook waits between two moves, all messages to that slice are lost for some seconds.
+    ``docs/site/lost-messages.md`` lists the losses that the collection cannot prevent.
   - >-
     On three members, a stale entry of Aether can delay a graceful step by up to 400 seconds, also in a
     rollback. If a playbook restarts a member at its end because of such an entry, it does not drain
