@@ -138,6 +138,6 @@ def _former_address(node: str, hosts: Sequence[Host]) -> str:
     """Return it from the peer lists on the hosts. Empty if they do not show it."""
     sockets = {host.socket for host in hosts}
     entries = [entry.partition(":") for host in hosts for entry in host.state.peers]
-    places = [place for member, _, place in entries if member == node and ":" in place]
+    places = [place for member, _colon, place in entries if member == node and ":" in place]
     addresses = [place.partition(":")[0] for place in places if place not in sockets]
     return next(iter(addresses), "")
