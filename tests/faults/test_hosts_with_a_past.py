@@ -114,6 +114,8 @@ def test_a_state_that_keepers_of_0_7_0_pass_over_is_named_and_restored(tmp_path)
         (tmp_path / "docs.toml").write_text(SHOP.replace("shop", "docs") % (wiki, 3))
         slice_jar(tmp_path / "cart-1.0.0.jar", CART, more=MANIFEST)
         slice_jar(tmp_path / "wiki-1.0.0.jar", wiki, routes=[("GET", ROUTE, "public")])
+        for host in THREE:  # 0.7.0 does not always notice that its keeper lacks this library
+            shell(lab, host, "apt-get update && apt-get install -y python3-httpx")
         lab.play("site")
         lab.play("deploy", aether_blueprint="shop.toml")
         wait_until_saved(lab, "cart", "*/state.json")
