@@ -760,6 +760,9 @@ Look at every host:
   paths: *id005
   peers: *id001
   permissions: *id007
+  ports_of_others:
+    tcp: [int]
+    udp: []
   python: str
   release: str
   releases: *id001
@@ -779,6 +782,7 @@ Look at every host:
   state_reports: *id005
   unfinished_step: str
   unit_digests: *id005
+  unprivileged_port_start: int
   user_exists: bool
 Plan a restart of every member:
   actions: *id001
