@@ -20,7 +20,7 @@
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
     aether__is_scheduled: "{{ aether_window | default('') is truthy or aether_pause | default('') is truthy }}"
-    aether__may_restart: "{{ aether_graceful | default(false) | bool and not (aether__is_scheduled or ansible_check_mode) }}"
+    aether__may_restart: "{{ aether_graceful | default(true) | bool and not (aether__is_scheduled or ansible_check_mode) }}"
     aether__is_stuck: "{{ aether__scaled.failure.kind | default('routes_at_risk') == 'routes_at_risk' }}"
     aether__member: "{{ aether__scaled.restart | default('') }}"
     aether__to_restart: "{{ aether__member if aether__may_restart and aether__is_stuck else '' }}"

@@ -5,10 +5,8 @@
 - name: List five members
   ansible.builtin.import_playbook: five_members.yml
 
-- name: Grow to five members, gracefully
+- name: Grow to five members
   ansible.builtin.import_playbook: ../../playbooks/add_node.yml
-  vars:
-    aether_graceful: true
 
 - name: Check that no message is lost
   ansible.builtin.import_playbook: messages.yml

@@ -205,6 +205,7 @@ class Lab:
         self.names: Dict[str, str] = {}
         self.more: Dict[str, str] = {}
         self.variables: Dict[str, object] = {}  # what the inventory says for every play
+        self.skips_drains = True  # to save time; False leaves aether_graceful unset
         self.write_inventory = as_json  # or another function of inventories.py
         self.results: List[Result] = []
         self.verdicts: List[bool] = []
@@ -243,6 +244,8 @@ class Lab:
         ``monitoring``: those in aether_monitoring, who have the variables that begin so.
         """
         common = {"aether_jar": str(self.jar), "aether_heap": "128m", "aether_allow_overload": True, "aether_keeper": False, "aether_bundle": False}
+        if self.skips_drains:
+            common["aether_graceful"] = False
         if self.api != V1:
             common["aether_api"] = self.api
         if self.secret:

@@ -234,6 +234,7 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
         hosts = ids(max(large.SIZES) if is_large else 7)
         lab = stack.enter_context(kind_of_lab(options)(options.pool, hosts, folder))
         lab.jar = options.jar.resolve()
+        lab.skips_drains = False
         database = None
         if options.schema:
             database = stack.enter_context(served(options.schema, lab.pool.facts["network"]))

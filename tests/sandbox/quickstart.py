@@ -38,9 +38,8 @@ def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str
     HOME.mkdir(mode=0o700, parents=True, exist_ok=True)
     # All hosts share the processors of this machine, so their load says nothing.
     variables = {"aether_jar": str(jar), "aether_heap": "256m", "aether_allow_overload": True}
-    variables.update(aether_graceful=True)
     if api == V1:
-        variables["aether_slice_instances"] = "100%"
+        variables["aether_slice_instances"] = "80%"
     else:
         variables["aether_api"] = api
     if real:

@@ -52,7 +52,8 @@ def test_from_nothing_to_five_under_traffic_and_again():
     counts = re.match(r"(\d+) of (\d+) requests failed", first.splitlines()[-1])
     assert int(counts[1]) <= MOST_FAILURES and int(counts[2]) > 100, first
     shares = re.findall(r"^Requests served .*", first, re.M)
-    assert [len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares] == [3, 5], shares
+    before, after = (len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares)
+    assert before == 3 and after >= 4, shares  # each slice runs on 80% of the members
 
     stop, status, site = re.findall(r"^    (.*)", first.partition("Try next")[2], re.M)
     activate = ". .dev/venv/bin/activate; "

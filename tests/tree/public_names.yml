@@ -291,7 +291,7 @@ default:  # of variables
    aether_cli: aether-cli, aether_cluster_port: 8090, aether_cluster_protocol: quic,
    aether_config_dir: /etc/aether, aether_connect_timeout: 2, aether_data_dir: /var/lib/aether,
    aether_disk_mb: 1024, aether_download_dir: ~/.cache/pragmatica.aether, aether_drain: never,
-   aether_environment: local, aether_fail_on: none, aether_gc: zgc, aether_graceful: false,
+   aether_environment: local, aether_fail_on: none, aether_gc: zgc, aether_graceful: true,
    aether_group: aether_nodes, aether_healthy_deadline: 60, aether_heap: 512m,
    aether_install_dir: /opt/aether, aether_instance: blue, aether_java: java,
    aether_java_install: true, aether_java_package: openjdk-25-jre-headless, aether_java_version: 25,

@@ -29,7 +29,7 @@ aether_data_dir: /var/lib/aether
 aether_service_name: aether
 aether_restart_sec: 30
 aether_stop_timeout: 15
-aether_graceful: false
+aether_graceful: true
 aether_balancer_delay: 4
 aether_balancer_checks: 5
 aether_before_member: ''

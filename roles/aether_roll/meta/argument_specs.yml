@@ -145,11 +145,12 @@ argument_specs:
       aether_graceful:
         version_added: 0.6.0
         type: bool
-        default: false
+        default: true
         description: >-
           Take each member out of the load balancer and drain it before it stops, and put it back
           when it serves again. This avoids most failed requests. A slice that runs on every member
-          may have one instance less while the drains need that room.
+          may have one instance less while the drains need that room. V(false) is for emergencies:
+          a change is quicker, but fails requests and loses messages.
       aether_balancer_delay:
         version_added: 0.6.0
         type: int

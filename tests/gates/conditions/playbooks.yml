@@ -59,11 +59,11 @@ playbooks/scale_slices.yml:
       - aether_instances: null
   Restart members whose routes are forgotten, and continue:
     runs:
+      - aether__scaled.restart: n2
       - aether_graceful: true
-        aether__scaled.restart: n2
       - aether__scaled.failure.kind: routes_at_risk
     skips:
-      - aether_graceful: null
+      - aether_graceful: false
       - aether__scaled.restart: null
       - aether__scaled.failure.kind: timeout
       - aether_window: '02:00-03:00'
