@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from ..basics.findings import Finding
@@ -31,7 +31,7 @@ class Schema(NamedTuple):
 
 
 def pending(
-    migrations: Mapping[str, Sequence[str]], told: Mapping[str, Schema]
+    migrations: Mapping[str, Mapping[str, int]], told: Mapping[str, Schema]
 ) -> dict[str, list[str]]:
     """Section of a database -> the files that have not run there.
 

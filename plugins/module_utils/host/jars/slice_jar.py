@@ -17,6 +17,7 @@ from typing import NamedTuple, Union
 from ...basics.names import as_node_writes, is_artifact
 from ...basics.text_files import plain, toml
 from ...cluster.libraries import Library
+from ...cluster.migration_files import by_database
 from ...cluster.needs import Handler, Manifest, Resource, Route, sections_of
 from ..config.configuration import values
 
@@ -26,7 +27,6 @@ BLUEPRINT = "META-INF/blueprint.toml"
 RESOURCES = "META-INF/resources.toml"
 DEPENDENCIES = "META-INF/dependencies/"
 SLICE = re.compile(r"META-INF/slice/[^/]+\.manifest")
-MIGRATION = re.compile(r"schema/(?:([^/]+)/)?([^/]+\.sql)")
 MADE_AT = (2000, 1, 1, 0, 0, 0)  # the same content gives the same file
 # Bytes: what hosts and members send is not trusted. The largest manifest seen has 2 KB.
 LARGEST_TEXT, LARGEST_CONTENT = 2**20, 2**31
@@ -62,11 +62,15 @@ class UnfitJar(Exception):
 
 
 class BlueprintJar(NamedTuple):
-    """``text``: the blueprint. ``migrations``: section of the database -> its files in order."""
+    """``text``: the blueprint. ``checksums``: the CRC32 of each entry, by its path."""
 
     path: Path
     text: str
-    migrations: Mapping[str, Sequence[str]]
+    checksums: Mapping[str, int]
+
+    @property
+    def migrations(self) -> dict[str, dict[str, int]]:
+        return by_database(self.checksums)
 
 
 def find_jars(
@@ -172,13 +176,10 @@ def _sections(text: str) -> frozenset[str]:
 def read_blueprint(path: Path) -> BlueprintJar:
     """Raises UnfitJar."""
     with _opened(path) as archive:
-        text, migrations = _text(archive, BLUEPRINT), dict[str, tuple[str, ...]]()
+        text = _text(archive, BLUEPRINT)
         if not text:
             raise UnfitJar("is no JAR of a blueprint: it has no %s" % BLUEPRINT)
-        for match in filter(None, map(MIGRATION.fullmatch, sorted(archive.namelist()))):
-            section = "database.%s" % match[1] if match[1] else "database"
-            migrations[section] = (*migrations.get(section, ()), match[2])
-        return BlueprintJar(path, text, migrations)
+        return BlueprintJar(path, text, {entry.filename: entry.CRC for entry in archive.infolist()})
 
 
 def with_entry(jar: Jar, name: str, old: str, new: str) -> bytes:

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, Floor, read_for
+from ...cluster.migration_files import misnamed
 from ...host.jars.slice_jar import BlueprintJar, find_jars, read_blueprint, read_slice
 from ..via_leader import bad_input
 
@@ -27,6 +28,8 @@ class Build:
 def read_build(source: Path, folders: Sequence[Path], floor: Callable[[], Floor]) -> Build:
     """Raises AetherError (``bad_input``) and UnfitJar."""
     jar = read_blueprint(source) if source.suffix == ".jar" else None
+    if jar and (mistakes := misnamed(jar.checksums)):
+        raise bad_input(mistakes)
     text = jar.text if jar else read_text(str(source))
     blueprint, mistakes, remarks = read_for(text, floor)
     if blueprint is None:

@@ -88,7 +88,7 @@ def test_migrations_belong_to_the_section_of_their_database(tmp_path):
     files = ("V002__b.sql", "V001__a.sql", "stock/V001__c.sql", "stock/notes.txt")
     jar = read_blueprint(blueprint_jar(tmp_path / "shop.jar", TEXT, *files))
     assert jar.text == TEXT
-    assert jar.migrations == {
+    assert {section: tuple(files) for section, files in jar.migrations.items()} == {
         "database": ("V001__a.sql", "V002__b.sql"),
         "database.stock": ("V001__c.sql",),
     }
