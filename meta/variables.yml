@@ -287,7 +287,6 @@ deploy:
     description: >-
       Seconds that the database migrations may take. The previous version serves in that time.
   aether_allow_closed_routes:
-    aliases: [allow_closed_routes]
     type: bool
     default: false
     description: >-
@@ -345,30 +344,25 @@ switchover:
       checks in that time, the traffic returns to the source.
 scale_slices:
   aether_artifact:
-    aliases: [artifact]
     type: str
     description: >-
       The slice to scale, as GROUP:ARTIFACT:VERSION. Give its number of instances in
       O(aether_instances).
   aether_instances:
-    aliases: [instances]
     type: int
     description: The number of instances that O(aether_artifact) should have.
   aether_blueprint:
-    aliases: [blueprint]
     type: path
     description: >-
       A blueprint file in TOML on the controller, for C(deploy), C(switchover) or C(scale_slices).
       C(deploy) also takes a blueprint JAR with migrations, and C(undeploy) the id of a blueprint.
   aether_prune:
-    aliases: [prune]
     type: bool
     default: false
     description: >-
       Remove slices that are deployed with this blueprint but are no longer in its file. This also
       needs O(aether_allow_downtime).
   aether_allow_downtime:
-    aliases: [allow_downtime]
     type: bool
     default: false
     description: >-
@@ -382,28 +376,24 @@ scale_slices:
       seconds, because they lose routes. Let a graceful C(remove_node) begin although it cannot lower
       the counts safely, so that members may stop without a drain.
   aether_allow_swap:
-    aliases: [allow_swap]
     type: bool
     default: false
     description: >-
       Allow a new version of a slice to replace all running instances at once, which interrupts the
       slice.
   aether_allow_unplaceable:
-    aliases: [allow_unplaceable]
     type: bool
     default: false
     description: >-
       Allow a slice to ask for more instances than there are members on duty. A member runs at most
       one instance of a slice.
   aether_allow_starting:
-    aliases: [allow_starting]
     type: bool
     default: false
     description: >-
       Change the cluster even while a member is still starting. That member may then come up out of
       sync.
   aether_rollback_on_failure:
-    aliases: [rollback_on_failure]
     type: bool
     default: false
     description: >-
@@ -424,19 +414,16 @@ scale_slices:
       slices.
 migrations:
   aether_migration_retry:
-    aliases: [retry]
     type: str
     description: >-
       Run the failed migration of this database again. Name its configuration section, such as
       C(database.stock).
   aether_migration_baseline:
-    aliases: [baseline]
     type: str
     description: >-
       Mark the migrations of this database as done, up to O(aether_migration_version), without
       running them. Use this to end a migration that hangs.
   aether_migration_version:
-    aliases: [version]
     type: int
     description: >-
       The version up to which O(aether_migration_baseline) marks migrations as done. The default is

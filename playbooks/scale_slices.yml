@@ -18,7 +18,7 @@
   gather_facts: false
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
-    aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
+    aether__blueprint: "{{ aether_blueprint | default('', true) }}"
     aether__is_scheduled: "{{ aether_window | default('') is truthy or aether_pause | default('') is truthy }}"
     aether__may_restart: "{{ aether_graceful | default(true) | bool and not (aether__is_scheduled or ansible_check_mode) }}"
     aether__is_stuck: "{{ aether__scaled.failure.kind | default('routes_at_risk') == 'routes_at_risk' }}"
@@ -29,14 +29,14 @@
       ansible.builtin.assert:
         that:
           - (aether__blueprint | length > 0) != (aether__scales | length > 0)
-          - aether__blueprint | length > 0 or aether_instances is defined or instances is defined
+          - aether__blueprint | length > 0 or aether_instances is defined
         fail_msg: >-
           No changes were made. Name either a slice, with -e aether_artifact=GROUP:ARTIFACT:VERSION -e aether_instances=NUMBER, or a blueprint, with
           -e aether_blueprint=shop.toml, or set aether_slice_instances. [no_blueprint]
         quiet: true
       vars:
-        aether__scales: "{{ aether_artifact | default(artifact | default(''), true) }}"
-        aether__count: "{{ aether_instances | default(instances | default(''), true) }}"
+        aether__scales: "{{ aether_artifact | default('', true) }}"
+        aether__count: "{{ aether_instances | default('', true) }}"
         aether__arguments: "{{ aether__blueprint or aether__scales or aether__count }}"
       run_once: true
       when: aether__arguments is truthy or aether_slice_instances | default('') is falsy

@@ -15,7 +15,7 @@
   gather_facts: false
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
-    aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
+    aether__blueprint: "{{ aether_blueprint | default('', true) }}"
   tasks:
     - name: Check that an application is named
       ansible.builtin.assert:

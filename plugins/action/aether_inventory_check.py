@@ -36,9 +36,8 @@ from ..plugin_utils.inventory.dispensable import (
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.play_variables import wishes_of
 from ..plugin_utils.inventory.translation import Translation
-from ..plugin_utils.inventory.variables import EMPTY, wrong_variables
+from ..plugin_utils.inventory.variables import wrong_variables
 from ..plugin_utils.inventory.window import window
-from ..plugin_utils.legacy.names import hidden_names
 from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.report.change_report import why_not_writable
 
@@ -110,9 +109,8 @@ class ActionModule(ActionBase):
         others = [host for name in (RETIRED, "aether_monitoring") for host in groups.get(name, ())]
         translation = Translation(self._inventory, [*self._hosts, *others])
         self._result["role_folders"] = role_folders(self._inventory, playbooks)
-        yield from translation.translate_names()
+        translation.correct_forms()
         self._warnings += translation.warnings
-        yield from self._two_names(playbooks)
         yield from wrong_files(self._inventory, plays, given_by_command)
         yield from self._of_inventory(translation)
         yield from translation.replace_earlier_facts()
@@ -134,17 +132,6 @@ class ActionModule(ActionBase):
         job = job_of({} if self._only_reads and here.wrong("aether_artifacts_dir") else here)
         self._result["job"] = {"state_dir": job.place_of("aether-state"), "can_ask": job.can_ask}
         self._warnings += job.warnings_of(here, bool(self._change))
-
-    def _two_names(self, playbooks: Any) -> Iterator[str]:
-        """What the command says must not lose against the inventory."""
-        bare = (name for name in check.own_variables(playbooks) if not name.startswith("aether_"))
-        of_command = [name for name in bare if given_by_command(name) not in EMPTY]
-        for former, name in hidden_names(of_command, self._inventory.here).items():
-            yield with_code(
-                "No changes were made. %s is the old name of %s, which is set, too. Use -e %s."
-                % (former, name, name + "=VALUE"),
-                "former_name",
-            )
 
     def _of_inventory(self, translation: Translation) -> Iterator[str]:
         """Values that cannot be used, on all hosts. Only a change needs every variable."""

@@ -10,8 +10,6 @@ from collections.abc import Callable, Mapping, Sequence
 from importlib.util import find_spec
 from typing import Any
 
-from ..module_utils.api import redaction
-from ..module_utils.host.system.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.hosts.inventory_jar import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
@@ -19,12 +17,8 @@ from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed
 from ..plugin_utils.inventory.monitoring import watched_groups, watching
 from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_variables
-from ..plugin_utils.legacy.filters import machines, node_service, preflight_hosts, retired
-from ..plugin_utils.legacy.newest_state import newest_state
 from ..plugin_utils.render.alert_rules import alert_rules
 from ..plugin_utils.render.exporter_files import exporter_files
-from ..plugin_utils.render.node_files import node_secrets
-from ..plugin_utils.render.program_files import keeper_files
 from ..plugin_utils.run.earlier_results import results_of
 from ..plugin_utils.run.keeper_service import shows_state
 from ..plugin_utils.run.locking import lock_verdict
@@ -71,33 +65,19 @@ def lacks_folders(paths: Mapping[str, str], folders: Sequence[Mapping[str, str]]
     return any(paths.get(folder["path"]) != as_seen.format(folder) for folder in folders)
 
 
-def without_credentials(value: Any) -> str:
-    return redaction.without_credentials(str(value))
-
-
 FILTERS: tuple[Callable[..., Any], ...] = (
     alert_rules,
-    command_line,
-    environment_lines,
     exporter_files,
     installed_collection,
     jar_checksum,
     jar_refusal,
-    keeper_files,
     lacks_folders,
     lock_verdict,
-    machines,
     once_per_task(members),
-    newest_state,
-    node_secrets,
-    node_service,
     note_for_way_back,
     pauses,
-    plain_value,
     planned,
-    preflight_hosts,
     results_of,
-    retired,
     shared_variables,
     starts_at_once,
     shows_state,
@@ -109,7 +89,6 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     once_per_task(watched_groups),
     watching,
     way_back,
-    without_credentials,
     wrong_old_host,
 )
 

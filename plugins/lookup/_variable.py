@@ -9,8 +9,8 @@ name: _variable
 short_description: Private - a variable of the collection as the option of a module
 version_added: 0.8.0
 description:
-  - Gives the value in the variable's type, also if it is set by a former name. If it is unset or
-    empty, the option is left out. Any version may change this.
+  - Gives the value in the variable's type. If it is unset or empty, the option is left out. Any
+    version may change this.
   - Unlike C(default(omit)), it fails for a value that names an undefined variable. So a typing
     error does not switch a check off.
 options:
@@ -46,7 +46,6 @@ from typing import Any
 from ansible.plugins.lookup import LookupBase
 
 from ..plugin_utils.inventory.variables import HostVariables
-from ..plugin_utils.legacy.names import name_in_use
 
 
 class LookupModule(LookupBase):
@@ -56,6 +55,6 @@ class LookupModule(LookupBase):
             here = HostVariables(variables["hostvars"], str(options["host"]))
         else:
             here = HostVariables({host: variables}, host, self._templar.template)
-        values = [here.get(name_in_use(str(name), here)) for name in terms]
+        values = [here.get(str(name)) for name in terms]
         omit = variables.get("omit")  # None since ansible-core 2.19, which has the same effect
         return [options.get("default", omit) if value is None else value for value in values]

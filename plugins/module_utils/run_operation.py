@@ -17,14 +17,13 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback
 
-from .api.connection import CONNECTION_SPEC, environment_names
+from .api.connection import CONNECTION_SPEC, environment_name
 from .api.redaction import scrubbed, to_show
 from .api.request_log import VERBOSITY, showing_requests
 from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
 from .generations.session import Session
 from .operations.ending import end_with_reader
-from .operations.legacy_results import of_failure
 from .operations.session import Session as BaseSession
 
 # Their messages have the code of each reason.
@@ -94,7 +93,7 @@ class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
     def __init__(self, operation: Any):
         spec = dict(operation.ARGUMENT_SPEC)
         for name, option in CONNECTION_SPEC.items():
-            spec.setdefault(name, dict(option, fallback=(env_fallback, environment_names(name))))
+            spec.setdefault(name, dict(option, fallback=(env_fallback, [environment_name(name)])))
         self._operation = operation
         self._is_validating = True
         super().__init__(argument_spec=spec, supports_check_mode=True, **option_rules(operation))
@@ -141,4 +140,4 @@ def failure(error: AetherError) -> Data:
     result = {"changed": False, **data.pop("result", {})}
     has_codes = error.kind in WITH_REASONS
     message = error.message if has_codes else with_code(error.message, error.kind)
-    return {**result, "msg": message, "failure": of_failure({**data, "kind": error.kind})}
+    return {**result, "msg": message, "failure": {**data, "kind": error.kind}}

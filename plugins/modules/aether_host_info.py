@@ -168,15 +168,6 @@ reload_needed:
   description: Whether the unit of the service has changed since systemd read it.
   returned: always
   type: bool
-marker:
-  description: The mark that an interrupted run of version 0.1.0 left in O(data_dir). Later versions
-    write none.
-  returned: always
-  type: str
-restarted_for:
-  description: The token of the last rolling restart by version 0.1.0. Later versions write none.
-  returned: always
-  type: str
 has_secrets:
   description: Whether role C(aether_tls) has written secrets on this host.
   returned: always

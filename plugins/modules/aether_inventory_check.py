@@ -12,8 +12,8 @@ version_added: 0.2.0
 description:
   - The first task of every playbook of this collection. It runs on the controller, and changes
     nothing.
-  - It refuses a cluster without hosts, tags that leave out every step, and variables of earlier
-    collection versions that have no equivalent, and values that cannot be used.
+  - It refuses a cluster without hosts, tags that leave out every step, and values that cannot be
+    used.
   - It refuses parts of the command that Ansible would cut, drop or redirect, or that have no effect
     on the play, and a file on the controller that the play could not write.
   - It warns of unknown variables that look like typing errors, and of C(group_vars) and
@@ -59,7 +59,7 @@ msg:
   type: str
 translated:
   description: >-
-    Variables that have other names now, each with its C(host), the present C(name) and C(value).
+    Variables whose value is derived or corrected, each with its C(host), C(name) and C(value).
     C(aether_api_keys) that are written as one text come without C(value).
   returned: always
   type: list

@@ -58,10 +58,6 @@ options:
       host that was unreachable then.
     type: str
     default: ""
-  hosts:
-    description: Has no effect. For plays that were written for collection version 0.3.
-    type: dict
-    default: {}
   path:
     description: The file with the lock. Only root may have write access to its directory.
     type: path
@@ -120,11 +116,6 @@ holder:
     left:
       description: Seconds until the lock expires.
       type: float
-expiring:
-  description: Always empty. For plays that were written for collection version 0.3.
-  returned: always
-  type: list
-  elements: str
 boot:
   description: Identifies this boot of the host.
   returned: always
@@ -141,7 +132,7 @@ from ..module_utils.basics.options import options
 from ..module_utils.host.notes.locking import DEFAULT_PATH, change_lock
 
 ARGUMENT_SPEC = {
-    **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[], hosts={}),
+    **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[]),
     **options(doing="", leaving=[], boot="", run="", owner=""),
     **options("path", path=DEFAULT_PATH),
 }
@@ -149,7 +140,7 @@ ARGUMENT_SPEC = {
 
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    module.exit_json(changed=False, expiring=[], **change_lock(module, **module.params))
+    module.exit_json(changed=False, **change_lock(module, **module.params))
 
 
 if __name__ == "__main__":

@@ -85,10 +85,6 @@ options:
       How many times to restart a node that comes up out of sync. This has no effect on 1.0.0-rc4.
     type: int
     default: 8
-  artifacts:
-    description: B(Has no effect.) It is accepted so that older plays keep working.
-    type: dict
-    default: {}
   trial_seconds:
     description:
       - After a restart, watch the member as a canary for this many seconds, and compare it with the
@@ -254,10 +250,6 @@ only_host_of:
   elements: str
 needs_restart:
   description: Whether RV(restart_reason) has a reason.
-  returned: when the node was waited for
-  type: bool
-has_state:
-  description: The old name of C(in_sync) in RV(node).
   returned: when the node was waited for
   type: bool
 starts:

@@ -22,11 +22,6 @@ options:
     type: str
     default: openjdk-25-jre-headless
     version_added: 0.5.0
-  keeper_python:
-    description: Has no effect.
-    type: path
-    default: /usr/bin/python3
-    version_added: 0.5.0
   keeper_port:
     description: Port of the keeper. It is among RV(ports) if the host gets a keeper.
     type: int
@@ -57,7 +52,7 @@ options:
     default: quic
   listen:
     description: Seconds for which a process listens on the free ports, at most. It only answers
-      test packets with RV(nonce). V(0) starts none.
+      test packets. V(0) starts none.
     type: float
     default: 0
   askers:
@@ -136,11 +131,6 @@ lacks_java_package:
   returned: always
   type: bool
   version_added: 0.5.0
-keeper_without_httpx:
-  description: Always empty. A keeper needs no library.
-  returned: always
-  type: str
-  version_added: 0.5.0
 java_version:
   description: Major version of Java, V(0) without Java.
   returned: always
@@ -185,10 +175,6 @@ spare_port:
   description: Always V(0). No port besides those of the node is tested.
   returned: always
   type: int
-nonce:
-  description: Always empty. The listener answers every test packet.
-  returned: always
-  type: str
 listen_errors:
   description: C(name) and C(error) of the ports that could not be opened.
   returned: always
@@ -223,7 +209,6 @@ ARGUMENT_SPEC = {
     **OF_NODE,
     **NEEDS,
     **options(java_package="openjdk-25-jre-headless"),
-    **options("path", keeper_python=runtimes.PYTHON),
     **options(cluster_port=8090, management_port=8080, app_http_port=8070),
     **options(keeper_port=9186, api="auto"),
     **options(cluster_protocol=("quic", "tcp"), listen=0.0, askers=1),
@@ -264,7 +249,6 @@ def runtimes_of(module: Any) -> dict[str, Any]:
         "java_version": version,
         "lacks_java_package": is_old and runtimes.lacks_package(run, given["java_package"]),
         "old_systemd": runtimes.old_systemd(run),
-        "keeper_without_httpx": "",
     }
 
 
@@ -306,7 +290,6 @@ def main() -> None:
         peers=peers_of(command),
         ports=ports + of_keeper,
         spare_port=0,
-        nonce="",
         listen_errors=errors,
         unprivileged_port_start=lowest_unprivileged_port(),
         clock={"began": began, "ended": time.time()},

@@ -10,21 +10,11 @@ module: aether_reach_info
 short_description: Part of role aether_preflight - test which ports of other hosts a host can reach
 version_added: 0.1.0
 description:
-  - With O(mode=probe) it tests all ports in O(targets) at the same time.
+  - It tests all ports in O(targets) at the same time.
   - M(pragmatica.aether.aether_preflight) turns the results into findings.
 options:
-  mode:
-    description: V(probe) tests. V(stop) has no effect, because the listeners of
-      M(pragmatica.aether.aether_preflight_info) end by themselves.
-    type: str
-    choices: [probe, stop]
-    required: true
-  nonce:
-    description: Has no effect.
-    type: str
-    default: ""
   seconds:
-    description: Seconds for which O(mode=probe) waits for answers.
+    description: Seconds for which it waits for answers.
     type: float
     default: 3
   me:
@@ -69,10 +59,6 @@ options:
         type: str
         choices: [listener, connect, quic]
         required: true
-      nonce:
-        description: Has no effect.
-        type: str
-        default: ""
 extends_documentation_fragment:
   - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
@@ -81,7 +67,6 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 EXAMPLES = r"""
 - name: Check that n2 answers on its management port
   pragmatica.aether.aether_reach_info:
-    mode: probe
     me: n1
     targets:
       - {host: n2, address: 10.0.0.2, name: management, protocol: tcp, port: 8080, method: connect}
@@ -92,7 +77,7 @@ probes:
   description: >-
     Each of O(targets) with C(result), which is V(ok), V(refused), V(timeout),
     V(unresolved) or V(error), and C(detail), the reason, or the hosts that a listener has heard.
-  returned: when O(mode=probe)
+  returned: always
   type: list
   elements: dict
 arrived:
@@ -134,11 +119,9 @@ TARGET = {
     **required(host="str", address="str", name="str", port="int"),
     "protocol": {"choices": ["tcp", "udp"], "required": True},
     "method": {"choices": ["listener", "connect", "quic"], "required": True},
-    **options(nonce=""),
 }
 ARGUMENT_SPEC = {
-    "mode": {"choices": ["probe", "stop"], "required": True},
-    **options(nonce="", seconds=3.0, me=""),
+    **options(seconds=3.0, me=""),
     "targets": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
 }
 
@@ -174,8 +157,6 @@ def test(target: dict[str, Any], me: str, seconds: float) -> tuple[str, str]:
 
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    if module.params["mode"] == "stop":
-        module.exit_json(changed=False, arrived=None)
     targets, me, seconds = (module.params[name] for name in ("targets", "me", "seconds"))
     silent, probes = ("unresolved", "no name server answers"), []
     for is_own in (False, True):  # the own listener last, because it tells who was heard

@@ -234,10 +234,6 @@ options:
         description: The file with the lock.
         type: path
         default: /run/aether.lock
-      not_after:
-        description: Has no effect.
-        type: float
-        default: 0
   report:
     description: Whether to report how the service has started.
     type: bool
@@ -346,7 +342,7 @@ COMMANDS = {"started": "start", "restarted": "restart", "stopped": "stop"}
 LOCK = {
     **required(run="str", boot="str"),
     **options("path", path="/run/aether.lock"),
-    **options(seconds=3600.0, not_after=0.0),
+    **options(seconds=3600.0),
 }
 FILES = {
     **FILE,

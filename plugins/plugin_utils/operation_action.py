@@ -26,7 +26,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.api.client import missing_httpx
-from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
+from ..module_utils.api.connection import CONNECTION_SPEC, environment_name
 from ..module_utils.api.minting import for_a_host
 from ..module_utils.api.redaction import scrubbed
 from ..module_utils.api.request_log import VERBOSITY, showing_requests
@@ -56,7 +56,6 @@ from .hosts.former_ports import former_ports
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
 from .inventory.variables import as_list, refusing
-from .legacy.names import tolerated, with_present_options
 from .plain import plain
 from .report.failure_reasons import reason
 from .report.option_names import for_reader
@@ -126,19 +125,12 @@ class OperationAction(ActionBase):
         operation = getattr(importlib.import_module("..modules." + module, __package__), name)
         inventory = inventory_of(self._task, self._templar, task_vars)
         self._stands_in = HostResults(task_vars).stands_in
-        arguments, notes = with_present_options(module, plain(self._task.args))
-        if notes:
-            result["warnings"] = notes
-        arguments = self._complete(arguments, operation, inventory)
+        arguments = self._complete(plain(self._task.args), operation, inventory)
         outcome = self._run_where_it_belongs(operation, arguments, inventory, task_vars)
         outcome = self.finished(outcome, arguments, inventory)
         result.update(outcome)
-        if notes and outcome.get("warnings"):
-            result["warnings"] = [*notes, *outcome["warnings"]]
         if result.get("not_on_disks"):
             result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
-        if tolerated(module, self._task.args, result.get("failure") or {}):
-            del result["failed"], result["failure"]
         spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
         place = task_vars.get("role_path") or task_vars.get("playbook_dir") or ""
         return for_reader(result, module, spec, str(place))
@@ -171,10 +163,9 @@ class OperationAction(ActionBase):
         names = {alias: name for name in spec for alias in spec[name].get("aliases", ())}
         environment = {**os.environ, **environment_of(self)}
         found: Data = {
-            option: environment[variable]
+            option: environment[environment_name(option)]
             for option in CONNECTION_SPEC
-            for variable in reversed(environment_names(option))
-            if environment.get(variable)
+            if environment.get(environment_name(option))
         }
         for former, value in given.items():
             option = names.get(former, former)

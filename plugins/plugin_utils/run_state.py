@@ -477,16 +477,12 @@ class RunState:
         self.plan = self.as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
 
     @classmethod
-    def of_newest_plan(
-        cls, hostvars: Any, group: str = "", variable: str = PLAN
-    ) -> RunState | None:
+    def of_newest_plan(cls, hostvars: Any, group: str = "") -> RunState | None:
         """Find the cluster that was planned last, or that of ``group``. None without a plan."""
         hosts: Iterable[str] = hostvars or ()
         if group and hosts:
             hosts = raw_variables(hostvars, next(iter(hosts)))["groups"].get(group, ())
-        plans = {
-            host: plan for host in hosts if (plan := HostResults.of(hostvars, host).plan(variable))
-        }
+        plans = {host: plan for host in hosts if (plan := HostResults.of(hostvars, host).plan())}
         if not plans:
             return None
         run = cls(hostvars, max(plans, key=lambda host: plans[host].at))

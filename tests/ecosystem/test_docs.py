@@ -18,10 +18,6 @@ import yaml
 from environments import ROOT
 
 
-# Playbooks of release 0.1.0 that the manual leaves out.
-FORMER = ("remove_one", "remove_plan", "verify")
-
-
 class Page(HTMLParser):
     """Where the links of a page lead, and which places in it have a name."""
 
@@ -73,7 +69,7 @@ def test_every_module_role_filter_play_and_variable_is_there(site):
     listed = re.findall(r"`(\w+)[` ]", (ROOT / "docs" / "site" / "playbooks.md").read_text(encoding="utf-8"))
     for play in (ROOT / "playbooks").glob("*.yml"):
         is_part = "\n# Part of " in play.read_text(encoding="utf-8")  # only others import it
-        assert is_part or play.stem in FORMER or play.stem in listed, play
+        assert is_part or play.stem in listed, play
 
 
 def text_of(path):

@@ -33,7 +33,7 @@ READS = ("GET", "HEAD")
 PROBES = ("/api/blueprint/validate",)
 ASKED_WITHOUT_VALUE = ("/api/thresholds", "/api/logging/levels")
 # They act on one host, and need no cluster.
-OF_ONE_HOST = {"aether_config_check", "aether_database_info", "aether_host_info", "aether_inventory_check", "aether_lock", "aether_preflight", "aether_preflight_info", "aether_reach_info", "aether_service", "aether_support_info"}
+OF_ONE_HOST = {"aether_database_info", "aether_host_info", "aether_inventory_check", "aether_lock", "aether_preflight", "aether_preflight_info", "aether_reach_info", "aether_service", "aether_support_info"}
 WRITING = {"aether_blueprint", "aether_deploy", "aether_drain", "aether_settings", "aether_state", "aether_threshold"}
 OLD = 'id = "org.example:old:1.0.0"\n[[slices]]\nartifact = "org.example:relic:1.0.0"\ninstances = 1\n'
 

@@ -20,7 +20,9 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         lab.variables.update(aether_bundle_dir=str(tmp_path), aether_window_seconds=1)
         lab.play("site")
         lab.release_shop(THREE)
-        fewer = lab.play("scale_slices", ok=False, given={"artifact": CART, "instances": 2})
+        fewer = lab.play(
+            "scale_slices", ok=False, given={"aether_artifact": CART, "aether_instances": 2}
+        )
         assert "at least 3 instances" in fewer.text
         status = lab.play("status").text
         assert (
@@ -44,7 +46,7 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         lab.play("site")
         assert lab.serves(THREE)
         for play in ("thresholds", "save_state", "undeploy", "restore_state"):
-            given = {"undeploy": {"blueprint": "org.example:shop"}}.get(play)
+            given = {"undeploy": {"aether_blueprint": "org.example:shop"}}.get(play)
             if play == "restore_state":
                 given = {"aether_state_path": str(max((tmp_path / "states").iterdir()))}
             lab.play(play, given=given)
@@ -69,7 +71,9 @@ def test_an_application_of_twenty_slices_is_whole_after_add_node(tmp_path):
         )
         lab.play("site", THREE)
         jar = lending_library.build(tmp_path, "1.0.0")
-        lab.play("deploy", THREE, given={"blueprint": str(jar), "aether_check_path": "/book/find"})
+        lab.play(
+            "deploy", THREE, given={"aether_blueprint": str(jar), "aether_check_path": "/book/find"}
+        )
         lab.play("add_node", FIVE)
         shown = get("n5", 8080, "/api/v1/slices", PLAYS).json()["slices"]
         states = {s["artifact"]: [i["state"] for i in s["instances"]] for s in shown}

@@ -26,7 +26,9 @@ from support.plays.former_release import former_release
 THREE = ["n1", "n2", "n3"]
 OPTION = "-XX:OnOutOfMemoryError=curl -X POST http://alerts.example/oom"
 SAVED = "org.example:shop"
-FORMER_UNIT = "n1, n2, n3: the node hangs when it is out of heap"  # until its next restart
+FORMER_UNIT = (
+    "n1, n2, n3: the process runs with nothing, where the inventory has -XX:+ExitOnOutOfMemoryError"
+)
 
 
 def proxies(name):
@@ -57,17 +59,6 @@ def process(lab, host, what):
 def findings(shown):
     """The first sentence of each item below "Needs attention"."""
     return re.findall(r'"- ([^."]+)', shown.partition("Needs attention")[2])
-
-
-def test_one_keeper_of_the_former_release_holds_up_no_restore(lab):
-    lab.play("keeper", THREE, "--limit", "n2,n3")
-    for host in THREE:
-        lab.wait(partial(lab.has_saved, SAVED, host), "the keeper of %s to save the state" % host)
-    for host in THREE:
-        lab.pool.kill(host)
-    for host in THREE:
-        lab.pool.boot(host, wait=False)
-    lab.wait(lambda: all(lab.has_state(host) for host in THREE), "the state to come back", 90)
 
 
 def test_site_restarts_no_member(lab):
@@ -188,12 +179,12 @@ def test_certificates_that_0_8_0_has_issued_are_no_drift(tmp_path):
         assert findings(shown) == []
 
 
-def test_keepers_of_0_11_0_work_beside_new_ones(tmp_path):
-    with Rc4Lab("t-0-11-0", THREE, tmp_path, 0.2) as lab:
+def test_keepers_of_0_14_0_work_beside_new_ones(tmp_path):
+    with Rc4Lab("t-keepers-14", THREE, tmp_path, 0.2) as lab:
         lab.jar = lab.april
         lab.variables.update(aether_cluster_secret="", aether_slice_instances="80%")
         state = {"aether_state_path": str(tmp_path / "saved")}
-        lab.more = former_release(tmp_path / "collections", "8c7c2f54")
+        lab.more = former_release(tmp_path / "collections", "ebaede5f")
         lab.play("site", THREE)
         lab.release_shop(THREE)
         lab.play("save_state", THREE, given=state)
@@ -226,11 +217,11 @@ def programs_on(lab, host):
     return set(lab.pool.exec(host, "sh", "-c", search).stdout.split())
 
 
-def test_the_programs_of_0_12_0_are_replaced_and_that_release_can_return(tmp_path):
-    with Rc4Lab("t-0-12-0", THREE, tmp_path, 0.2) as lab:
+def test_the_programs_of_0_14_0_are_replaced(tmp_path):
+    with Rc4Lab("t-0-14-0", THREE, tmp_path, 0.2) as lab:
         lab.jar = lab.april
         lab.variables["aether_cluster_secret"] = ""
-        previous = former_release(tmp_path / "collections", "4c2833ed")
+        previous = former_release(tmp_path / "collections", "ebaede5f")
 
         def update_and_save(environment, warning):
             lab.more = environment
@@ -247,8 +238,4 @@ def test_the_programs_of_0_12_0_are_replaced_and_that_release_can_return(tmp_pat
         keeper = {f"/opt/aether-keeper/{name}" for name in program_files(KEEPER)}
         exporter = {f"/opt/aether-monitoring/{name}" for name in program_files(EXPORTER)}
         assert [programs_on(lab, host) for host in THREE] == [keeper | exporter, keeper, keeper]
-
-        update_and_save(previous, 0.33)
-        update_and_save({}, 0.34)
-        assert programs_on(lab, "n2") == keeper
         assert [lab.started(host) for host in THREE] == before

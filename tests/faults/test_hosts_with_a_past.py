@@ -14,10 +14,6 @@ from pathlib import Path
 
 import pytest
 from lab import Lab
-from lab_rc4 import CART, ROUTE, SHOP, Rc4Lab
-from support.files.scheduled_tasks import MANIFEST, TASKS
-from support.files.slice_jars import slice_jar
-from support.plays.former_release import former_release
 
 THREE = ["n1", "n2", "n3"]
 FIVE = [*THREE, "n4", "n5"]
@@ -96,47 +92,3 @@ def test_a_keeper_is_not_downgraded_in_silence_nor_below_its_state(lab):
     text = lab.play("keeper", THREE, ok=False).text
     assert "downgrades the keeper of n1 from 99.0.0" in text and "[newer_release]" in text, text
     assert "99.0.0" in shell(lab, "n2", f"cat {config}").stdout
-
-
-def wait_until_saved(lab, text, files):
-    script = f"grep -q {text} /var/lib/aether-state/{files}"
-
-    def is_saved():
-        return not any(shell(lab, host, script, check=False).returncode for host in THREE)
-
-    lab.wait(is_saved, f"the keepers to save {text} in {files}", 180)
-
-
-def test_a_state_that_keepers_of_0_7_0_pass_over_is_named_and_restored(tmp_path):
-    wiki = "org.example:wiki:1.0.0"
-    with Rc4Lab("t-passed", THREE, tmp_path, 0.2) as lab:
-        (tmp_path / "shop.toml").write_text(SHOP % (CART, 3))
-        (tmp_path / "docs.toml").write_text(SHOP.replace("shop", "docs") % (wiki, 3))
-        slice_jar(tmp_path / "cart-1.0.0.jar", CART, more=MANIFEST)
-        slice_jar(tmp_path / "wiki-1.0.0.jar", wiki, routes=[("GET", ROUTE, "public")])
-        for host in THREE:  # 0.7.0 does not always notice that its keeper lacks this library
-            shell(lab, host, "apt-get update && apt-get install -y python3-httpx")
-        lab.play("site")
-        lab.play("deploy", aether_blueprint="shop.toml")
-        wait_until_saved(lab, "cart", "*/state.json")
-        lab.request("POST", "n1", f"{TASKS}/pause/jobs/{CART}/bill")
-        lab.play("deploy", aether_blueprint="docs.toml")
-        wait_until_saved(lab, "wiki", "*/state.json")
-        for host in THREE:
-            lab.pool.kill(host)
-        for host in THREE:
-            lab.pool.boot(host)
-
-        lab.more = former_release(tmp_path / "collections", "1a03b442")
-        lab.play("site", ok=None)
-        wait_until_saved(lab, "cart", "*-1000/state.json")
-
-        lab.more = {}
-        text = said(lab.play("status"))
-        assert f"started without {wiki}" in text, text
-        options = re.search(r'pragmatica\.aether\.restore_state([^"]*)', text)[1]
-        lab.play("keeper")
-        lab.play("restore_state", THREE, *shlex.split(options))
-        assert lab.serves(THREE)
-        wait_until_saved(lab, "wiki", "*-100?/state.json")
-        assert "Needs attention" not in lab.play("status").text

@@ -29,7 +29,7 @@ def test_every_change_of_members(lab):
 
 def test_slices_are_scaled_by_the_command(lab):
     """This API has no request for it."""
-    given = {"artifact": "org.example:cart:1.0.0", "instances": 3, "aether_cli": str(sandbox.CLI)}
+    given = {"aether_artifact": "org.example:cart:1.0.0", "aether_instances": 3, "aether_cli": str(sandbox.CLI)}
     assert lab.play("scale_slices", THREE, given=given).changed > 0 and lab.active("n1") == 6
     assert lab.play("scale_slices", THREE, given=given).changed == 0
 

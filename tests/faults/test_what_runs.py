@@ -37,7 +37,7 @@ def test_installed_by_hand(of_others):
     lab = of_others
     before = {host: lab.started(host) for host in THREE}
     (lab.folder / "shop.toml").write_text(BLUEPRINT, encoding="utf-8")
-    plays = {"rolling_restart": {}, "keeper": {}, "deploy": {"blueprint": "shop.toml"}}
+    plays = {"rolling_restart": {}, "keeper": {}, "deploy": {"aether_blueprint": "shop.toml"}}
     for play, given in plays.items():
         result = lab.play(play, THREE, ok=False, given=given, aether_keeper=True)
         assert "[not_ours]" in result.text and result.changed == 0, result.tail()

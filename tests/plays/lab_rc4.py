@@ -45,7 +45,7 @@ class Rc4Lab(Lab):
     def release_shop(self, hosts, instances=3, **variables):
         (self.folder / "shop.toml").write_text(SHOP % (CART, instances))
         slice_jar(self.folder / "cart-1.0.0.jar", CART, routes=[("GET", ROUTE, "public")])
-        given = {"blueprint": "shop.toml", "aether_check_path": ROUTE}
+        given = {"aether_blueprint": "shop.toml", "aether_check_path": ROUTE}
         self.play("deploy", hosts, given=given, **variables)
 
     def serves(self, hosts):

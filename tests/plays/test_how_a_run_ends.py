@@ -91,7 +91,7 @@ def test_ctrl_c_between_two_workers_returns_the_lock(controller):
 
 @pytest.mark.parametrize("version", [OLDEST, NEWEST])
 def test_no_play_begins_in_the_middle(controller, version):
-    words = ["-e", "blueprint=shop.toml", "--start-at-task", "Release the new version"]
+    words = ["-e", "aether_blueprint=shop.toml", "--start-at-task", "Release the new version"]
     code, output = controller.run(version, "deploy", *words)
     assert code == 5 and "Run the same command without it" in output and "TASK" not in output, (
         output

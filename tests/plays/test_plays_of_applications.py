@@ -149,7 +149,7 @@ def test_messages_flow_after_a_new_version_and_after_a_rollback(lab):
     """A subscriber that is replaced in place misses messages meanwhile."""
     for host in MEMBERS:
         lab.switch_now(host, app_errors="tags:1.2.0")
-    given = {"blueprint": "blog.toml", "aether_check_path": "/tags"}
+    given = {"aether_blueprint": "blog.toml", "aether_check_path": "/tags"}
     ports = [f"{lab.ips[host]}:8070" for host in MEMBERS]
     for version, succeeds in (("1.1.0", True), ("1.2.0", False)):
         blog.write_jar(lab.folder, "tags", version)

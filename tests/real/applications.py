@@ -125,11 +125,16 @@ def wanted(cluster: Cluster) -> int:
 
 def scale(cluster: Cluster, instances: int) -> None:
     """Fewer instances need a blueprint: the autoscaler may have raised the minimum."""
-    options = ["-e", "artifact=" + cluster.slice.artifact, "-e", "instances=%d" % instances]
+    options = [
+        "-e",
+        "aether_artifact=" + cluster.slice.artifact,
+        "-e",
+        "aether_instances=%d" % instances,
+    ]
     if instances < wanted(cluster):
         file, text = cluster.lab.folder / "fewer.toml", BLUEPRINT % cluster.slice.artifact
         file.write_text(text.replace("instances = 2", "instances = %d" % instances), "utf-8")
-        options = ["-e", "blueprint=%s" % file]
+        options = ["-e", "aether_blueprint=%s" % file]
     cluster.play_first("scale_slices", cluster.members, *options)
 
 

@@ -32,7 +32,7 @@ def bad_version(cluster: Cluster) -> None:
     file.write_text(BLUEPRINT % version.artifact, encoding="utf-8")
     members = cluster.addresses(cluster.members, APPLICATION_PORT)
     with Requests(members, cluster.slice.route) as requests:
-        options = ("-e", "blueprint=%s" % file, "-e", "allow_swap=true")
+        options = ("-e", "aether_blueprint=%s" % file, "-e", "aether_allow_swap=true")
         result = cluster.play("scale_slices", cluster.members, *options)
     time.sleep(SETTLED_WITHIN)
     faults = cluster.faults(cluster.members)

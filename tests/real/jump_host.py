@@ -25,7 +25,9 @@ def behind_a_jump_host(cluster: Cluster) -> None:
         with behind_a_gate(lab):
             cluster.measure("`site`: form 3" + WHERE, "site", cluster.with_new("n1", "n2", "n3"))
             shutil.copy(former.jar, lab.folder)  # beside the blueprint
-            cluster.play_first("deploy", cluster.members, "-e", "blueprint=%s" % cluster.blueprint)
+            cluster.play_first(
+                "deploy", cluster.members, "-e", "aether_blueprint=%s" % cluster.blueprint
+            )
             good = next_version(former, lab.folder / "good.jar")
             release_well(cluster, good, "a new version" + WHERE)
             cluster.measure("`add_node`: 3 -> 5" + WHERE, "add_node", cluster.with_new("n4", "n5"))

@@ -34,7 +34,7 @@ class Rc4Cluster(Cluster):
     def play(self, name, members, *arguments):
         if name != BLUEPRINT_PLAY:
             return super().play(name, members, "-e", GIVEN, *arguments)
-        result = self.play("deploy", members, "-e", "blueprint=%s" % self.blueprint)
+        result = self.play("deploy", members, "-e", "aether_blueprint=%s" % self.blueprint)
         if not result.code:
             host = next(iter(members.values()))
             self.lab.request("POST", host, "/api/v1/thresholds", json.dumps(THRESHOLD))

@@ -60,7 +60,7 @@ def measured(cluster: Cluster, version: Slice, what: str, code: str = "") -> Req
     file.write_text(text, encoding="utf-8")
     members = cluster.addresses(cluster.members, APPLICATION_PORT)
     with Requests(members, version.route) as requests:
-        options = ("-e", "blueprint=%s" % file, "-e", "aether_check_path=" + version.route)
+        options = ("-e", "aether_blueprint=%s" % file, "-e", "aether_check_path=" + version.route)
         result = cluster.play("deploy", cluster.members, *options)
     faults = cluster.faults(cluster.members)
     ends = time.monotonic() + SETTLED_WITHIN

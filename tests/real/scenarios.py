@@ -94,7 +94,7 @@ def scale(cluster: Cluster) -> None:
     cluster.prepare(3)
     for old, new in ((2, 3), (3, 2)):
         what = "`scale_slices`: %d -> %d instances" % (old, new)
-        options = ("-e", "artifact=" + cluster.slice.artifact, "-e", "instances=%d" % new)
+        options = ("-e", "aether_artifact=" + cluster.slice.artifact, "-e", "aether_instances=%d" % new)
         cluster.measure(what, "scale_slices", cluster.members, *options)
 
 

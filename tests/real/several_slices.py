@@ -101,7 +101,10 @@ def deploy(
     Returns the requests of a client, if a former version answered.
     """
     route, members = application.route, cluster.addresses(cluster.members, APPLICATION_PORT)
-    values = {"blueprint": str(application.file), "aether_jars": [*map(str, application.folders)]}
+    values = {
+        "aether_blueprint": str(application.file),
+        "aether_jars": [*map(str, application.folders)],
+    }
     values |= {"aether_check_path": route} if route else {}
     is_served = route and not failure(members[0], "GET", route)
     with Requests(members, route) if is_served else contextlib.nullcontext() as requests:
@@ -128,7 +131,7 @@ def deploy(
 
 def undeploy(cluster: Cluster, application: Application) -> None:
     name = application.blueprint["id"].rpartition(":")[0]
-    options = ("-e", "blueprint=" + name, "-e", "aether_yes=true")
+    options = ("-e", "aether_blueprint=" + name, "-e", "aether_yes=true")
     cluster.play_first("undeploy", cluster.members, *options)
 
 

@@ -171,17 +171,6 @@
   ansible.builtin.debug:
     msg: "{{ capacity.table }}"
 
-- name: Check the configuration of a node
-  pragmatica.aether.aether_config_check:
-    node_id: n1
-    peers: [n1:10.0.0.1:8090, n2:10.0.0.2:8090, n3:10.0.0.3:8090]
-    heap: 512m
-    gc: zgc
-
-- name: Check the inventory
-  pragmatica.aether.aether_inventory_check:
-    hosts: "{{ ansible_play_hosts_all }}"
-
 - name: Test whether the host can use the databases of its node
   pragmatica.aether.aether_database_info:
     on_errors: report
@@ -191,85 +180,9 @@
   ansible.builtin.debug:
     msg: "{{ databases.refused }}"
 
-- name: Take the lock on this host
-  pragmatica.aether.aether_lock:
-    doing: add_node.yml
-  register: lock
-
-- name: Return the lock
-  pragmatica.aether.aether_lock:
-    state: freed
-
-- name: Look at every host
-  pragmatica.aether.aether_host_info:
-  register: aether__host  # the next task looks for this name
-
-- name: Plan a restart of every member
-  pragmatica.aether.aether_plan_info:
-    change: restart
-  register: restart
-
-- name: Show the plan
-  ansible.builtin.debug:
-    msg: "{{ restart.plan.summary }}"
-
-- name: Look at each host
-  pragmatica.aether.aether_preflight_info:
-    cluster_port: 8090
-    management_port: 8080
-    app_http_port: 8070
-  register: aether__look  # the next task looks for this name
-
-- name: Check whether the hosts are ready
-  pragmatica.aether.aether_preflight:
-    on_errors: report
-  register: preflight
-
-- name: Show the findings
-  ansible.builtin.debug:
-    msg: "{{ preflight.lines }}"
-
-- name: Check that n2 answers on its management port
-  pragmatica.aether.aether_reach_info:
-    mode: probe
-    me: n1
-    targets:
-      - {host: n2, address: 127.0.0.1, name: management, protocol: tcp, port: 8080, method: connect}
-
-- name: Look at the last start of the node
-  pragmatica.aether.aether_service:
-  register: service
-
-- name: Show the first lines of its journal
-  ansible.builtin.debug:
-    msg: "{{ service.start.lines[:5] }}"
-
-- name: Check that the node runs with its configuration
-  pragmatica.aether.aether_start_check:
-    name: "{{ inventory_hostname }}"
-    start: "{{ service.start }}"
-
-- name: Collect journal, configuration and measurements
-  pragmatica.aether.aether_support_info:
-    node_id: "{{ aether_node_id | default(inventory_hostname) }}"
-  register: aether__support  # aether_support_bundle looks for this name
-
-- name: Write a support bundle
-  pragmatica.aether.aether_support_bundle:
-    directory: bundles
-  register: bundle
-
-- name: Show what looks wrong
-  ansible.builtin.debug:
-    msg: "{{ bundle.findings }}"
-
 - name: Take the cluster's lock
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_lock
-
-- name: May this run change the cluster?
-  ansible.builtin.debug:
-    msg: "{{ hostvars | pragmatica.aether.lock_verdict(groups['aether_nodes'], ansible_play_batch, aether__lock_first, aether__lock_others) }}"
 
 - name: Renew the cluster's lock
   ansible.builtin.include_role:
@@ -284,10 +197,5 @@
 - name: Use the filters
   ansible.builtin.debug:
     msg:
-      command_line: "{{ ['java', '-Dname=a b'] | pragmatica.aether.command_line }}"
-      environment_lines: "{{ {'B': 'two words', 'A': 1} | pragmatica.aether.environment_lines }}"
-      jar_checksum: "{{ aether_jar | pragmatica.aether.jar_checksum }}"
       members: "{{ hostvars | pragmatica.aether.members(groups['aether_nodes']) }}"
-      newest_state: "{{ {'n1': ['/var/lib/aether-state/aether-20261217T182016Z-12']} | pragmatica.aether.newest_state }}"
-      plain_value: "{{ 'svc' | pragmatica.aether.plain_value('aether_user') }}"
       planned: "{{ hostvars | default({}) | pragmatica.aether.planned }}"

@@ -17,7 +17,7 @@ from pathlib import Path
 
 import environments
 from environments import ROOT
-from generated import LINK_TARGET, MOVED_PAGES, SITE, contents, update_files
+from generated import LINK_TARGET, SITE, contents, update_files
 
 PLACE = ROOT / ".dev" / "docs"
 SETTINGS = {
@@ -99,8 +99,6 @@ def build_site() -> int:
     (source / "_static" / "site.css").write_text(CSS, encoding="utf-8")
     for page in [*SITE.glob("*.md"), *SITE.parent.glob("*.md")]:
         text = for_sphinx(page) + (sidebar() if page.stem == "index" else "")
-        if page.name in MOVED_PAGES:
-            text = f"---\norphan: true\n---\n{text}"
         (source / page.name).write_text(text, encoding="utf-8")
     (source / "conf.py").write_text(
         "".join("%s = %r\n" % item for item in SETTINGS.items()), encoding="utf-8"

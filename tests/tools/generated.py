@@ -18,7 +18,6 @@ SITE = ROOT / "docs" / "site"
 EXAMPLE = re.compile(r"^(<!-- example: (\S+) -->\n```\w*\n).*?^```$", re.M | re.S)
 LICENCE = re.compile(r"\A.*?SPDX-License-Identifier: \S+\n+(---\n)?", re.S)
 CONTENTS = re.compile(r"(<!-- contents: .*? -->\n).*?(<!-- end of contents -->)", re.S)
-MOVED_PAGES = ("watch-it.md",)  # the alerts of users link to it; no table of contents does
 LINK_TARGET = re.compile(r"(?<=\]\()[^)]+")
 
 

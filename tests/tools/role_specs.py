@@ -106,7 +106,6 @@ def role_files(roles: Path) -> dict[Path, str]:
     roll = specs["aether_roll"]
     repeated = {role: copies(role, declared) for role in SHARED}
     repeated["aether_service"] = references(roll[: roll.index(STEP_HEADING)])
-    repeated["aether_step"] = references(roll)
     for role, lines in repeated.items():
         specs[role] = with_generated(specs[role], lines)
     files = {paths[role]: spec for role, spec in specs.items()}

@@ -262,7 +262,6 @@
     - aether_keeper_api_key
     - aether_keeper_service_name
     - aether_keeper_python
-    - aether_keeper_packages
 
 - title: Monitoring
   introduction: >-

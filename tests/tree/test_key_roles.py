@@ -31,7 +31,6 @@ from yaml_parts import mappings
 
 ROOT = Path(__file__).resolve().parents[2]
 ROLES = ["VIEWER", "OPERATOR", "ADMIN"]
-FORMER_PLAYBOOKS = {"remove_one", "remove_plan"}
 
 ONE_AT_A_TIME = "Change members one at a time"
 ALL_AT_ONCE = "Restart all nodes at once"
@@ -94,7 +93,6 @@ def public_playbooks() -> dict[str, list[dict]]:
         path.stem: tasks_in(path)
         for path in ROOT.glob("playbooks/*.yml")
         if "\n# Part of " not in path.read_text(encoding="utf-8")
-        and path.stem not in FORMER_PLAYBOOKS
     }
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from generated import LINK_TARGET, MOVED_PAGES, ROOT, contents, outdated_pages, with_examples
+from generated import LINK_TARGET, ROOT, contents, outdated_pages, with_examples
 
 MANUAL = sorted(ROOT.glob("docs/**/*.md"))
 MAPS = [ROOT / "playbooks" / "README.md", ROOT / "tests" / "README.md"]
@@ -54,15 +54,9 @@ def test_links_lead_to_files_and_headings():
     assert broken == []
 
 
-def test_alerts_that_link_to_the_previous_page_find_their_headings():
-    site = ROOT / "docs" / "site"
-    alerts = re.findall(r"^### (aether\w+)$", prose(site / "monitoring.md").lower(), re.M)
-    assert alerts and set(alerts) <= anchors(site / "watch-it.md")
-
-
 def test_every_page_is_in_the_table_of_contents():
     listed = [target.removeprefix("../") for target in LINK_TARGET.findall("".join(contents()))]
-    assert sorted([*listed, *MOVED_PAGES, "index.md"]) == sorted(page.name for page in MANUAL)
+    assert sorted([*listed, "index.md"]) == sorted(page.name for page in MANUAL)
 
 
 def test_the_table_of_contents_calls_each_page_by_its_title():

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a release has offered works today, or is refused with a sentence that names the new way."""
+"""The names that the manual shows keep working. All other names are private."""
 
 from __future__ import annotations
 
@@ -13,29 +13,16 @@ import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import (
     CONNECTION_SPEC,
-    environment_names,
+    environment_name,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.legacy.names import (
-    CHANGES,
-    OPTIONS,
-    VARIABLES,
-)
 from support.hosts.watching import load, rules
 
 ROOT = Path(__file__).resolve().parents[2]
 PLUGINS = "ansible_collections.pragmatica.aether.plugins."
 RELEASED = yaml.safe_load(Path(__file__).with_name("public_names.yml").read_text(encoding="utf-8"))
-ROUTING = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text(encoding="utf-8"))[
-    "plugin_routing"
-]
+DOCUMENTED = set((ROOT / "tests/released/documented_names.txt").read_text("utf-8").splitlines())
 FRAGMENTS = list((ROOT / "changelogs" / "fragments").glob("*.yml"))
-# Values of options that legacy/names.py translates.
-FORMER_VALUES = {
-    ("aether_drain", "allow"): {"unsound"},
-    ("aether_node", "on_stateless"): {"fail", "report"},
-    ("aether_plan_info", "operation"): set(CHANGES),
-}
 
 
 def documentation(module):
@@ -51,40 +38,21 @@ def documentation(module):
     return options, set(yaml.safe_load(found.RETURN) or {})
 
 
-def options_of(name):
-    """{option: the values that it may have}. ``name``: a module, or MODULE.OPTION."""
-    module, _dot, option = name.partition(".")
-    options, _results = documentation(resolved(module))
-    if option in OPTIONS.get(module, {}):
-        return None
-    for level in filter(None, option.split(".")):
-        options = options[level]["suboptions"]
-    found = {name: set(map(str, o.get("choices", ()))) for name, o in options.items()}
-    found.update({alias: found[n] for n, o in options.items() for alias in o.get("aliases", ())})
-    found.update(dict.fromkeys(OPTIONS.get(module, {}), set()) | found)
-    for (owner, option), values in FORMER_VALUES.items():
-        if owner == module:
-            found[option] = found[option] | values
-    return found
+def names_of_options(owner, options):
+    for name, option in options.items():
+        for spelling in (name, *option.get("aliases", ())):
+            yield f"{owner} option {spelling}"
+        for choice in option.get("choices", ()):
+            yield f"{owner} option {name} choice {choice}"
+        yield from names_of_options(f"{owner}.{name}", option.get("suboptions", {}))
 
 
-def resolved(module):
-    redirect = ROUTING["modules"].get(module, {}).get("redirect", module)
-    return redirect.rpartition(".")[2]
-
-
-def routed(kind):
-    """Names that lead to another plugin."""
-    return {name for name, entry in ROUTING.get(kind, {}).items() if "redirect" in entry}
-
-
-def filters():
-    found = routed("filter")
-    for path in (ROOT / "plugins" / "filter").glob("*.py"):
-        found |= set(
-            importlib.import_module(PLUGINS + "filter." + path.stem).FilterModule().filters()
-        )
-    return found
+def names_of_module(module):
+    """Yield its options, their values, and its results, as the list of names writes them."""
+    options, results = documentation(module)
+    yield from names_of_options(module, options)
+    for name in results:
+        yield f"{module} returns {name}"
 
 
 @pytest.fixture(scope="module")
@@ -92,35 +60,34 @@ def metrics(tmp_path_factory):
     """{name: its labels}, of the exporter as it is on a host."""
     exporter = load(tmp_path_factory.mktemp("exporter")).metrics
     exported = {**exporter.METRICS, **exporter.COUNTERS}
-    found = {name: list(labels) for name, (_meaning, labels) in exported.items()}
-    former = {name: found[present] for name, present in exporter.FORMER.items()}
-    return {**found, **former}
+    return {name: list(labels) for name, (_meaning, labels) in exported.items()}
 
 
 def stems(pattern):
     return {path.stem for path in ROOT.glob(pattern)}
 
 
-def present_names():
-    """Kind -> names."""
-    return {
-        "variable": {*options(), *VARIABLES} - {"ansible_host", "ansible_ssh_host"},
+def listed(kind):
+    return {line.split()[1] for line in DOCUMENTED if line.startswith(f"{kind} ")}
+
+
+def present_names(metrics):
+    """Return all that exists today, as the list of names writes it."""
+    by_kind = {
+        "variable": {*options()} - {"ansible_host", "ansible_ssh_host"},
         "play": stems("playbooks/*.yml"),
         "role": stems("roles/*"),
-        "module": stems("plugins/modules/aether_*.py") | routed("modules"),
-        "filter": filters(),
+        "module": stems("plugins/modules/aether_*.py"),
+        "filter": stems("plugins/filter/[a-z]*.yml"),
         "callback": stems("plugins/callback/*.py"),
+        "metric": metrics,
     }
+    names = {f"{kind} {name}" for kind, names in by_kind.items() for name in names}
+    return names.union(*map(names_of_module, listed("module") & by_kind["module"]))
 
 
-def test_no_name_is_gone():
-    gone = {kind: set(RELEASED[kind]) - names for kind, names in present_names().items()}
-    assert not any(gone.values()), gone
-
-
-def test_filters_that_were_for_plays_of_release_0_1_0_name_the_new_way():
-    for name in RELEASED["refused_filter"]:
-        assert ROUTING["filter"][name]["tombstone"]["warning_text"]
+def test_no_documented_name_is_gone(metrics):
+    assert sorted(DOCUMENTED - present_names(metrics)) == []
 
 
 def differences(released, present):
@@ -140,7 +107,7 @@ def test_no_alert_is_gone():
 
 
 def test_no_environment_variable_has_another_meaning():
-    present = {name: option for option in CONNECTION_SPEC for name in environment_names(option)}
+    present = {environment_name(option): option for option in CONNECTION_SPEC}
     assert differences(RELEASED["environment"], present) == {}
 
 
@@ -156,7 +123,7 @@ def test_no_default_of_an_option_has_changed():
     released = dict(RELEASED["default_of_option"])
     connection, changed = released.pop("connection"), {}
     for module, wanted in released.items():
-        found, _results = documentation(resolved(module))
+        found, _results = documentation(module)
         present = {name: option.get("default") for name, option in found.items()}
         shared = connection if "endpoints" in found else {}
         changed[module] = differences({**shared, **wanted}, present)
@@ -190,57 +157,7 @@ def test_no_file_of_tasks_is_gone():
 
 
 @pytest.mark.skipif(FRAGMENTS, reason="the next release is not made yet")
-def test_the_names_of_a_release_are_listed():
-    new = {kind: names - set(RELEASED[kind]) for kind, names in present_names().items()}
-    assert not any(new.values()), new
-    modules = stems("plugins/modules/aether_*.py")
-    lacking = {m: documentation(m)[1] - set(RELEASED["results"].get(m, ())) for m in modules}
-    assert not any(lacking.values()), lacking
-
-
-@pytest.mark.skipif(FRAGMENTS, reason="the next release is not made yet")
-def test_the_options_and_metrics_of_a_release_are_listed(metrics):
-    lacking = sorted(set(metrics) - set(RELEASED["metric"]))
-    for module in sorted(stems("plugins/modules/aether_*.py")):
-        listed = RELEASED["options"].get(module, {})
-        for name, option in documentation(module)[0].items():
-            choices = set(option.get("choices", ())) - set(listed.get(name, ()))
-            if choices or name not in [*listed, *listed.get("any", ())]:
-                lacking.append((module, name, *sorted(choices)))
-    assert not lacking, lacking
-
-
-def test_no_option_is_gone():
-    gone = []
-    for name, released in RELEASED["options"].items():
-        present = options_of(name)
-        for option, values in released.items() if present is not None else ():
-            wanted = {o: set() for o in values} if option == "any" else {option: set(values)}
-            gone += [
-                (name, o, sorted(v - present.get(o, set())))
-                for o, v in wanted.items()
-                if o not in present or present[o] and v - present[o]
-            ]
-    assert gone == []
-
-
-def test_no_result_is_gone():
-    gone = {
-        module: sorted(set(results) - documentation(resolved(module))[1])
-        for module, results in RELEASED["results"].items()
-    }
-    assert {module: results for module, results in gone.items() if results} == {}
-
-
-def test_a_play_can_read_each_default_that_a_role_had():
-    for role, names in RELEASED["defaults_of_role"].items():
-        owner = "aether_roll" if role == "aether_step" else role  # which imports it
-        text = (ROOT / "roles" / owner / "defaults" / "main.yml").read_text(encoding="utf-8")
-        assert set(names) - set(yaml.safe_load(text)) == set(), role
-
-
-def test_a_role_takes_each_parameter_that_it_took():
-    for role, names in RELEASED["parameters_of_role"].items():
-        text = (ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text(encoding="utf-8")
-        specs = yaml.safe_load(text)["argument_specs"]
-        assert set(names) - set(specs["main"].get("options", {})) == set(), role
+def test_the_names_of_a_release_are_listed(metrics):
+    """Playbooks and roles that are only parts have no prefix, so they cannot be told apart."""
+    new = present_names(metrics) - DOCUMENTED
+    assert sorted(name for name in new if not name.startswith(("play ", "role "))) == []

@@ -12,7 +12,7 @@ from role_specs import STEP_HEADING, role_files
 from tables import ROLES
 
 NEW = "aether_new:\n        type: int\n        default: 7\n        description: New.\n"
-OF_A_STEP = {"aether_roll/defaults/main.yml", "aether_step/meta/argument_specs.yml"}
+OF_A_STEP = {"aether_roll/defaults/main.yml"}
 
 
 def outdated_after(tmp_path, old, new):

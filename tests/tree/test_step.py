@@ -49,8 +49,8 @@ def test_only_the_run_state_and_the_gates_read_registered_results():
 
 
 def test_nothing_adds_keys_to_a_step_or_reads_it_untyped():
-    # Their dictionaries are the rows of a report, and results or arguments of earlier releases.
-    others = ("report/change_report.py", "legacy_results.py", "legacy/filters.py")
+    # Their dictionaries are the rows of a report.
+    others = "report/change_report.py"
     sources = [path for path in PYTHON if not str(path).endswith(others)]
     as_dictionary = r"""\{\*\*(?:\w+\.)?step[,}]|\b_?step(?:"\])?(?:\[["']|\.get\(|\.update\()"""
     assert matches(as_dictionary, sources) == set()

@@ -32,7 +32,7 @@ def tracked():
 
 LICENCE = ("Copyright: Contributors to the pragmatica.aether project", "GNU General Public License v3.0+", "SPDX-License-Identifier: GPL-3.0-or-later")
 # Texts, for which LICENSE speaks; what was recorded, and what antsibull-changelog keeps.
-WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "units-*/*.service", "changelogs/changelog.yaml", "changelogs/fragments/*")
+WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "tests/released/*.txt", "units-*/*.service", "changelogs/changelog.yaml", "changelogs/fragments/*")
 
 
 def test_every_file_says_its_licence():
@@ -50,9 +50,9 @@ def test_no_line_of_the_plugins_is_longer_than_160_columns():
 
 
 def test_requirements_have_floors():
-    """And no upper bounds, which certification forbids."""
+    """Only httpx has an upper bound, because the client cannot work with httpx 1."""
     lines = [text.partition(";")[0].strip() for text in (ROOT / "requirements.txt").read_text(encoding="utf-8").splitlines() if not text.startswith("#")]
-    assert lines and all(re.fullmatch(r"[a-z0-9-]+>=[0-9.]+", text) and not text.startswith("ansible") for text in lines), lines
+    assert lines and all(re.fullmatch(r"[a-z0-9-]+>=[0-9.]+|httpx>=[0-9.]+,<1", text) and not text.startswith("ansible") for text in lines), lines
 
 
 def test_no_path_of_one_machine_is_in_the_tree():
@@ -97,7 +97,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
     read, described = set(), set(of_roles) | set(of_plays) | BETWEEN_PLAYS | FOR_HOOKS
     for path in tracked():
         place = path.relative_to(ROOT).parts
-        if place[0] not in ("playbooks", "roles", "plugins") or {"meta", "defaults", "doc_fragments"} & set(place) or path.suffix not in (".py", ".yml", ".j2") or place[-2:] == ("legacy", "names.py"):
+        if place[0] not in ("playbooks", "roles", "plugins") or {"meta", "defaults", "doc_fragments"} & set(place) or path.suffix not in (".py", ".yml", ".j2"):
             continue
         text = re.sub(r"(?m)^\s*#.*", "", path.read_text(encoding="utf-8"))
         read |= set(re.findall(r"(?<![\w./])aether_(?!_)[a-z0-9_]*[a-z0-9]\b", text))

@@ -28,10 +28,9 @@ CONNECTION_SPEC: Data = {
 }
 
 
-def environment_names(option: str) -> list[str]:
-    """The environment variables of a connection option, the present name first."""
-    names = [option, *CONNECTION_SPEC[option].get("aliases", ())]
-    return ["AETHER_" + name.upper() for name in names]
+def environment_name(option: str) -> str:
+    """Name the environment variable of a connection option."""
+    return "AETHER_" + option.upper()
 
 
 def secrets_from_environment(suffix: str = "") -> Data:
@@ -40,4 +39,4 @@ def secrets_from_environment(suffix: str = "") -> Data:
     ``suffix``: of the variables' names, if the service has the secrets of several clusters.
     """
     names = ("api_key", "cluster_secret", "minted_certificates")
-    return {name: os.environ.get(environment_names(name)[0] + suffix) for name in names}
+    return {name: os.environ.get(environment_name(name) + suffix) for name in names}

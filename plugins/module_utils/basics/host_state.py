@@ -81,8 +81,6 @@ class HostState:
     restart_since: str = ""
     unfinished_step: str = ""
     maintained_at: str = ""
-    marker: str = ""
-    restarted_for: str = ""
 
     @property
     def current_jar(self) -> Data:

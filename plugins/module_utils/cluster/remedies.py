@@ -125,7 +125,6 @@ REMEDIES = {
     "lost_state": Remedy(RESTORE),
     "unwanted_state": Remedy(DISCARD),
     "interrupted": Remedy("{command}"),
-    "passed_over": Remedy("restore_state -e aether_state_host={host} -e aether_state_path={path}"),
     "damaged_state": BY_HAND,
     "newer_release": BY_HAND,
     "short_interval": Remedy("keeper"),

@@ -202,8 +202,6 @@ def inspect_host(module: Any) -> HostState:
         restart_since=note(data_dir, notes.RESTART_SINCE),
         unfinished_step=note(given["install_dir"], notes.UNFINISHED_STEP),
         maintained_at=note(given["install_dir"], notes.MAINTAINED_AT),
-        marker=note(data_dir, notes.ROLLING),
-        restarted_for=note(data_dir, notes.RESTARTED),
     )
 
 

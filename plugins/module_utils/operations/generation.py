@@ -94,9 +94,6 @@ class Members(Protocol[Session_contra]):
     def refusals(self, want: Want) -> list[Finding]:
         """Find why such a change is impossible, whatever the members show."""
 
-    def own_peer(self, node: str) -> str:
-        """Return the id that the peer list of this node must have. Empty if it may lack its own."""
-
     def start_missing(self, session: Session_contra, look: Look) -> list[str]:
         """Start instances that the product has given up. Returns a sentence for each slice."""
 

@@ -37,7 +37,6 @@ from ..cluster.symptoms import COMPARISONS
 from .disks import Disks
 from .generation import Generation, SliceRules, Slices
 from .history import History
-from .legacy_results import of_cluster
 
 SECOND_LOOK = 1.0
 SHORTEST_LOOK = 1.0
@@ -371,8 +370,8 @@ def common_result(
 
 def cluster_data(look: Look) -> Data:
     """The leader, and for each member its own answers and the members that see it."""
-    members = [of_cluster(_member_data(look, node)) for node in look.ids]
-    return of_cluster({"leader": look.leader, "ids": list(look.ids), "members": members})
+    members = [_member_data(look, node) for node in look.ids]
+    return {"leader": look.leader, "ids": list(look.ids), "members": members}
 
 
 def _member_data(look: Look, node: str) -> Data:

@@ -60,7 +60,6 @@ class Report:
     ``damaged``: checksums of states that it cannot read any more.
     ``confirmed``: seconds since members in sync showed its newest state.
     ``short_interval``: did the node start with a shorter sync interval than usual (booting.py)?
-    ``is_old``: it is one of the first keepers, which may leave the restore to another one.
     ``generation``: of the node's JAR on its host, as basics/release.py calls it. Empty if unknown.
     ``endpoints``: of the members that it knows, each as ID=URL. Empty before collection 0.11.0.
     ``is_locked``: a playbook holds its host's lock. ``leaving``: whom that removes or replaces.
@@ -79,7 +78,6 @@ class Report:
     confirmed: float | None = None
     trouble: bool = False
     short_interval: bool = False
-    is_old: bool = False
     generation: str = ""
     standby: Standby | None = None  # None from a keeper that is too old for a switchover
     endpoints: tuple[str, ...] = ()
@@ -135,7 +133,7 @@ class Report:
 
 
 def report_from(data: Any) -> Report | None:
-    """Read a keeper's answer; None if it is none. The first release tells only one version."""
+    """Read a keeper's answer; None if it is none."""
     if not stored.fits(data, FORM):
         return None
     versions = set(map(version_from, [data, *(data.get("versions") or [])[:MOST]]))
@@ -150,7 +148,6 @@ def report_from(data: Any) -> Report | None:
         data.get("confirmed_seconds_ago"),
         bool(data.get("trouble")),
         bool(data.get("short_interval")),
-        is_old="versions" not in data,
         generation=data.get("generation") or "",
         standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
         endpoints=tuple((data.get("endpoints") or ())[:MOST]),
@@ -255,17 +252,13 @@ class Keepers:
         return max(possible, key=lambda v: (v.number, mark(v) in agreed, v.at), default=None)
 
     def restorers(self, version: Version) -> list[str]:
-        """List the members whose keepers can restore this version, the leader first.
-
-        Old keepers come last.
-        """
+        """List the members whose keepers can restore this version, the leader first."""
         found = [
             member
             for member, report in self.believed.items()
             if version.digest in {v.digest for v in report.versions} - report.damaged
         ]
-        found.sort(key=lambda member: (member != self.leader, self.members.index(member)))
-        return sorted(found, key=lambda member: self.told[member].is_old)
+        return sorted(found, key=lambda member: (member != self.leader, self.members.index(member)))
 
     def agree(self, digest: str) -> bool:
         """Whether a majority of hosts has the state with this checksum as the newest one."""

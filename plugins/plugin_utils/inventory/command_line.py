@@ -20,10 +20,9 @@ from typing import Any
 
 from ansible.parsing.splitter import parse_kv
 
-from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.errors import with_code
 from ..ansible_compat.connections import LOCAL
 from ..ansible_compat.variables import raw_variables
-from ..legacy.names import VARIABLES
 from . import ignored_input as check
 from .cluster import LOOPBACK, Inventory, member_of
 from .play_variables import OF_CLUSTER, OF_MEMBERS, plays_for, wishes_of
@@ -84,7 +83,7 @@ class Command:
 
     def _cut(self) -> Iterator[str]:
         """No text of the command is shown: it may be a secret."""
-        known = check.own_variables(self.playbooks) | set(VARIABLES)
+        known = check.own_variables(self.playbooks)
         for text in (text for text in self.texts if text[0] not in "[{"):
             names = parse_kv(text)
             # Ansible takes a word such as -Dshop.mode=live for another variable.
@@ -135,7 +134,7 @@ class Command:
                 text %= (name, plays, others[0])
                 changes = not {*OF_CLUSTER, "uninstall"}.isdisjoint(self.plays)
                 is_harmful = changes and name in LIMITING and self._is_typed(name)
-            elif re.match("aether_[^_]", name) and name not in {*options(), *VARIABLES}:
+            elif re.match("aether_[^_]", name) and name not in options():
                 if not self._is_used(name):
                     self.warnings.append(f"Unknown variable {name}. The collection ignores it.")
                 continue
@@ -239,7 +238,7 @@ def one_machine(nodes: Sequence[HostVariables], connection: Any) -> str:
 
 def _meant(name: str) -> str:
     """The variable of the collection that an unknown name stands for. Empty if there is none."""
-    known: Data = {**options(), **VARIABLES}
+    known = options()
     usual = name.lower().replace("-", "_").partition(".")[0]
     if name in known:
         return ""

@@ -14,7 +14,6 @@ from typing import Any
 from ...module_utils.basics.errors import with_code
 from ...module_utils.host.system.writable import why_no_file
 from ..ansible_compat.variables import raw_variables
-from ..legacy.names import name_in_use
 from ..run_state import HostResults
 from .cluster import Inventory
 from .play_variables import plays_for
@@ -33,12 +32,11 @@ def wrong_files(
     """
     here = inventory.here
     own = raw_variables(inventory.hostvars, here.host)
-    blueprint = name_in_use("aether_blueprint", here.data)
     yield from missing_task_files(inventory)
-    for name in (blueprint, *WRITTEN):
+    for name in ("aether_blueprint", *WRITTEN):
         is_used = {*plays_for(name)} & {*plays} if plays else given(name) or name not in own
         path = os.path.expanduser(here.get(name) or "") if is_used else ""
-        if path and name == blueprint:
+        if path and name == "aether_blueprint":
             # undeploy has the id of an application. With aether_via, that host has the file.
             is_here = ":" not in path and not inventory.variable("aether_via")
             folder = here.get("playbook_dir") or ""

@@ -36,7 +36,6 @@ INPUTS = frozenset(
         "aether_tls_cert",
         "aether_tls_key",
         "aether_tls_own_ca",
-        "blueprint",
     }
 )
 

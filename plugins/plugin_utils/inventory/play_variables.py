@@ -11,8 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
-from .variables import options
-
 RESTARTS = ("full_restart", "recover")
 # On 1.0.0-rc4 each of them may form the cluster anew.
 OF_MEMBERS = (
@@ -58,9 +56,8 @@ WISHES: Mapping[str, tuple[str, ...]] = {
 
 
 def plays_for(name: str) -> tuple[str, ...]:
-    """Empty if the variable is no wish. ``name`` may be a former one."""
-    present = (wish for wish in WISHES if name in options()[wish].get("aliases", ()))
-    return WISHES.get(next(present, name), ())
+    """Empty if the variable is no wish."""
+    return WISHES.get(name, ())
 
 
 def wishes_of(plays: Collection[str]) -> list[str]:

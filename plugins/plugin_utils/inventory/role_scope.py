@@ -27,7 +27,7 @@ from .play_variables import WISHES
 from .variables import of_nodes, of_role, options, value_of
 
 # They write a node's files or plan for them, so they read all of its variables.
-NODE_ROLES = ("aether_plan", "aether_roll", "aether_service", "aether_step")
+NODE_ROLES = ("aether_plan", "aether_roll", "aether_service")
 # They read the variables of the other members.
 CLUSTER_ROLES = (*NODE_ROLES, "aether_keeper", "aether_preflight")
 # Another role cannot miss these: they say how a role works, not what a node is.
@@ -145,7 +145,7 @@ class RoleScope:
         for earlier in self._earlier:
             if earlier["play"] == self._running.play_id:
                 missing = set(earlier["parameters"]).difference(*alike)
-            elif earlier["role"] == "aether_plan" and role in ("aether_roll", "aether_step"):
+            elif earlier["role"] == "aether_plan" and role == "aether_roll":
                 missing = set(earlier["settings"]) - set(self._beyond_inventory())
             else:
                 continue

@@ -4,7 +4,7 @@
 
 """The facts that give templates what plugins make of the variables.
 
-They stand for a former name, another form of a value, and what follows from aether_instance.
+They stand for another form of a value, and for what follows from aether_instance.
 A fact outlasts its play, and would hide the variables of the next. So each check derives them anew.
 """
 
@@ -16,9 +16,7 @@ from typing import Any
 from ...module_utils.basics.errors import Data, with_code
 from ..ansible_compat.running_task import running_task
 from ..ansible_compat.variables import raw_variables
-from ..legacy.names import CHANGE_OF, VARIABLES, present
 from .cluster import Inventory, cluster_name
-from .cluster_group import GROUP, cluster_group
 from .ignored_input import typing_errors
 from .own_facts import Key, is_same, own_facts
 from .variables import corrected, is_secret, options, value_of
@@ -33,7 +31,6 @@ class Translation:
         self._earlier = self._forget_earlier_facts([*hosts, *inventory.hosts])
         self._hosts = list(dict.fromkeys([*hosts, *(host for host, _name in self._earlier)]))
         self.values: dict[Key, Any] = {}
-        self._renamed: set[Key] = set()
         self.warnings: list[str] = []
 
     def _forget_earlier_facts(self, hosts: Sequence[str]) -> dict[Key, Any]:
@@ -48,40 +45,14 @@ class Translation:
             self._inventory.variables_of.cache_clear()
         return earlier
 
-    def translate_names(self) -> Iterator[str]:
-        """Find former names, other forms and typing errors."""
+    def correct_forms(self) -> None:
+        """Find other forms of values, and warn of typing errors in names."""
         names: set[str] = set()
         for host in self._hosts:
-            yield from self._former_names(host)
-            self._renamed.update(key for key in self.values if key[0] == host)
             self._other_forms(host)
             names.update(self._inventory.variables_of(host))
-        for wrong, meant in typing_errors(names, {*options(), *VARIABLES}):
+        for wrong, meant in typing_errors(names, options()):
             self.warnings.append(f"Unknown variable {wrong}. Did you mean {meant}?")
-
-    def _former_names(self, host: str) -> Iterator[str]:
-        variables = self._inventory.variables_of(host)
-        former = {n: m for n, m in VARIABLES.items() if CHANGE_OF.get(n) in (None, self._change)}
-        found = present(former, variables)
-        if self._names_unix_group(host):
-            found.values["aether_user_group"] = ("aether_group", variables["aether_group"])
-            self.values[host, "aether_group"] = GROUP
-            if "aether_cluster_name" not in variables:  # else it would be that of the group
-                self.values[host, "aether_cluster_name"] = "aether"
-        for name, (old, value) in found.values.items():
-            self.warnings.append(f"{old} is called {name} now. Use that name alone.")
-            if name not in variables:
-                self.values[host, name] = value
-        self.warnings += found.notes
-        yield from (with_code(error, "former_name") for error in found.errors)
-
-    def _names_unix_group(self, host: str) -> bool:
-        if "aether_group" not in raw_variables(self._inventory.hostvars, host):
-            return False
-        variables = self._inventory.variables_of(host)
-        group = variables.get("aether_group") or GROUP
-        has_own_name = "aether_user_group" in variables
-        return cluster_group(group, self._inventory.groups, host, has_own_name) != group
 
     def _other_forms(self, host: str) -> None:
         """What a play sets becomes a fact only where a template may need that."""
@@ -134,8 +105,7 @@ class Translation:
     def _is_derived(self, host: str, name: str) -> bool:
         """Tell whether a plugin gets the same value without the fact."""
         running = running_task()
-        replaces_users_fact = running is not None and name in running.facts_set_on(host)
-        return not replaces_users_fact and (host, name) not in self._renamed
+        return running is None or name not in running.facts_set_on(host)
 
     def new_facts(self) -> list[Data]:
         """List those that the hosts do not have yet."""

@@ -68,7 +68,6 @@ SECRET = re.compile(r"secret|key|pass|token|_env|overrides|config|header|options
 NAMES = ("aether_confirm_dead", "aether_remove")
 # An empty text means "none" for these, and the default for all others.
 MAY_BE_NONE = (
-    "aether_keeper_packages",
     "aether_monitoring_packages",
     "aether_monitoring_prometheus_service",
     "aether_monitoring_promtool",
@@ -93,7 +92,7 @@ def of_role(role: str) -> Specs:
 def options() -> Specs:
     """Every variable with its entry in a role's argument spec or in meta/variables.yml.
 
-    An entry of the latter has the play as ``play``. Each of its ``aliases`` is a variable, too.
+    An entry of the latter has the play as ``play``.
     """
     found: Specs = {name: {"type": "str", "play": ""} for name in ADDRESSES}
     for path in sorted(ROOT.glob("roles/*/meta/argument_specs.yml")):
@@ -104,8 +103,6 @@ def options() -> Specs:
     for play, entries in of_plays.items():
         for name, option in entries.items():
             found[name] = {**option, "play": play}
-            for alias in option.get("aliases", ()):
-                found[alias] = {**option, "play": play, "aliases": []}
     for option in found.values():
         if option["type"] in ("path", "str"):
             option["type"] = "str"  # Ansible would expand a path, but most are paths on the hosts

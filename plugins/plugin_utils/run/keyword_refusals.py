@@ -16,8 +16,7 @@ from ..ansible_compat.keywords import play_keywords
 from ..inventory.cluster import LOOPBACK, Inventory, members_of
 from .play_hosts import batches_of, is_order_unknown
 
-ROLLING_ROLES = ("aether_roll", "aether_step")
-CHANGING_ROLES = ("aether_plan", *ROLLING_ROLES)
+CHANGING_ROLES = ("aether_plan", "aether_roll")
 # One host judges what all hosts of the batch have found in the task before.
 LOCKSTEP_ROLES = ("aether_lock", "aether_plan")
 

@@ -13,7 +13,7 @@ from ...module_utils.cluster.plan import Step
 from ...module_utils.generations.nodes import NODES, api_of
 from ..inventory.variables import HostVariables, Variables
 from ..inventory.window import window
-from ..run_state import PLAN, RegisteredPlan, RunState
+from ..run_state import RegisteredPlan, RunState
 
 TEXT = (
     "It is outside of aether_window (%s). Left to do: %s. Run the same command when the window is"
@@ -75,8 +75,6 @@ def steps_left(hostvars: Any, host: str = "", play: int = 1, group: str = "") ->
 def planned(
     hostvars: Any,
     which: Any = 1,
-    steps: Any = None,
-    variable: str = PLAN,
     anew: bool | None = None,
     together: bool | None = None,
 ) -> list[str]:
@@ -84,20 +82,15 @@ def planned(
 
     ``which``: the number of the play (a host has one step in each), or ``all`` for every host that
     was reached. Empty as long as there is no plan, as in a syntax check.
-    ``steps``: kinds such as ``to_add``. Only release 0.1.0 had these, and ``variable``.
     ``anew``: empty, too, unless the plan says the same about forming anew.
     ``together``: likewise, about nodes that must start at the same time.
     """
-    run = RunState.of_newest_plan(hostvars, variable=variable)
+    run = RunState.of_newest_plan(hostvars)
     if run is None or anew not in (None, run.plan.anew):
         return []
     plan = run.plan
     if together not in (None, starts_together(plan)):
         return []
-    if steps:
-        kinds = [steps] if isinstance(steps, str) else steps
-        host_of = {step.node: step.host for step in plan.steps}
-        return list(dict.fromkeys(host_of[node] for kind in kinds for node in plan.data[kind]))
     if which == "all":
         return list(plan.everyone)
     hosts = [step.host for step in plan.steps if step.play == which]

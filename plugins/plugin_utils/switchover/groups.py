@@ -20,11 +20,10 @@ from ...module_utils.cluster.switchover.sides import Request, SideHost
 from ...module_utils.host.system.ports import GOSSIP_OFFSET
 from ...module_utils.saving.fingerprint import checksum
 from ..inventory.cluster import Inventory, member_of
-from ..inventory.cluster_group import GROUP, cluster_group, given_by_command
+from ..inventory.cluster_group import GROUP, given_by_command
 from ..inventory.controller_files import HOOKS
 from ..inventory.instance import GREEN
 from ..inventory.variables import HostVariables, of_role, value_of
-from ..legacy.names import name_in_use
 
 # If one of them changes while the target waits in standby, it is built again. The hosts have a
 # checksum of each, so the list is fixed: a newer setting counts once it differs from its default.
@@ -93,7 +92,7 @@ class Groups:
         for group in (self.source, self.target):
             for node in self.nodes(group):
                 own = node.get("aether_group")
-                if own and cluster_group(own, self.inventory.groups, node.host) != group:
+                if own and own != group:
                     yield f"{node.host} is in {group}, but its aether_group is {own}."
                 if node.host not in self.inventory.play_hosts():
                     yield "A switchover needs every host of both clusters. Run it without --limit."
@@ -128,7 +127,7 @@ class Groups:
 
     def request(self) -> Request:
         is_rollback = self.option("aether_rollback")
-        path = self.option(name_in_use("aether_blueprint", self.inventory.here.data))
+        path = self.option("aether_blueprint")
         blueprint = "" if is_rollback else _file_checksum(path)
         return Request(
             blueprint=blueprint,

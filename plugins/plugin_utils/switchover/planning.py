@@ -40,7 +40,6 @@ from ..hosts.inventory_jar import jar_checksum
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
 from ..inventory.window import window
-from ..legacy.names import name_in_use
 from ..plain import plain
 from ..render import generations
 from ..run_state import HostResults
@@ -80,7 +79,7 @@ class Planner:
         if self.state is None or self.plan.refusals:
             return None
         groups = self.groups
-        blueprint = groups.option(name_in_use("aether_blueprint", groups.inventory.here.data))
+        blueprint = groups.option("aether_blueprint")
         return Applications(
             self.state,
             source_generation=_generation(groups.nodes(groups.source)),

@@ -15,5 +15,4 @@ aether_keeper_port: 9186
 aether_keeper_listen: 0.0.0.0
 aether_keeper_service_name: aether-keeper
 aether_keeper_python: /usr/bin/python3
-aether_keeper_packages: []
 # End of the generated part.

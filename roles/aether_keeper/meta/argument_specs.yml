@@ -72,8 +72,3 @@ argument_specs:
         description: >-
           The Python that runs the keeper. It must be 3.9 or newer, and needs no library. If the
           default is missing or older, the keeper uses the Python that Ansible uses on that host.
-      aether_keeper_packages:
-        type: list
-        elements: str
-        default: []
-        description: Has no effect, because a keeper needs no package.

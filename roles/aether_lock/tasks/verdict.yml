@@ -10,7 +10,6 @@
     - name: Count the hosts that hold the lock
       ansible.builtin.set_fact:
         aether__lock_verdict: "{{ hostvars | pragmatica.aether.lock_verdict(*aether__lock_answers) }}"
-        aether__lock_others: {}  # for plays that use the filter as release 0.1.0 documents it
       run_once: true
 
     - name: Return the lock, and refuse while another run changes the cluster

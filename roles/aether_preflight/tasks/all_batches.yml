@@ -25,7 +25,6 @@
 
 - name: Test the ports between the hosts
   pragmatica.aether.aether_reach_info:
-    mode: probe
     seconds: "{{ aether_preflight_wait }}"
     me: "{{ aether__item }}"
   delegate_to: "{{ aether__item }}"

@@ -11,7 +11,6 @@
 
 - name: Test the ports of every other host
   pragmatica.aether.aether_reach_info:
-    mode: probe
     seconds: "{{ aether_preflight_wait }}"
     me: "{{ inventory_hostname }}"
   register: aether__probed

@@ -198,11 +198,9 @@ argument_specs:
       aether_drain_allow:
         type: list
         elements: str
-        choices: [majority, only_instance, deployment, unhealthy, unsound, unsettled, no_room, lost_routes]
+        choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room, lost_routes]
         default: []
-        description: >-
-          Codes of refusals in spite of which a member is drained. V(unsound) is the old name of
-          V(unhealthy).
+        description: Codes of refusals in spite of which a member is drained.
       aether_drain_timeout:
         type: float
         description: >-

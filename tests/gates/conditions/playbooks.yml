@@ -48,8 +48,6 @@ playbooks/scale_slices.yml:
     accepts:
       - aether_artifact: cart
         aether_instances: 2
-      - aether_instances: null
-        instances: 2
       - aether_artifact: null
         aether_instances: null
         aether_blueprint: shop.toml

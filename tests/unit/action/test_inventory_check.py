@@ -63,26 +63,6 @@ def write_play(folder, *plays):
     return path.name
 
 
-@pytest.mark.every_core
-@pytest.mark.processes
-def test_former_variables_have_their_meaning(tmp_path):
-    """In the plays that follow, for each host."""
-    show = "{{ aether_group }} {{ aether_user_group }} {{ aether_keep_lists }}"
-    own = write_play(
-        tmp_path,
-        {
-            "import_playbook": "pragmatica.aether.check_inventory",
-            "vars": {"aether_change": "remove"},
-        },
-        {"hosts": "aether_nodes", "gather_facts": False, "tasks": [{"debug": {"msg": show}}]},
-    )
-    code, shown = ansible(
-        tmp_path, own, variables={"aether_group": "svc", "aether_finish": "keep_lists"}
-    )
-    assert code == 0 and "aether_nodes svc True" in shown, shown
-    assert "aether_finish is called aether_keep_lists now." in shown
-
-
 @pytest.mark.processes
 def test_every_play_gets_the_answers_of_a_form_as_they_are_meant(tmp_path):
     show = "{{ aether_min_healthy_time | default(10) }} {{ aether_remove }}"
@@ -111,12 +91,12 @@ def test_a_variable_stays_on_its_host_and_in_its_play(tmp_path):
 @pytest.mark.every_core
 @pytest.mark.processes
 def test_all_reasons_are_in_one_message(tmp_path):
-    given = ["-e", "aether_restart_token=T", "-e", "aether_serial=2", "-e", "aether_heep=1g"]
+    given = ["-e", "aether_change=add", "-e", "aether_serial=2", "-e", "aether_heep=1g"]
     (tmp_path / "group_vars").mkdir()
     (tmp_path / "group_vars" / "aether_nodes.yml").write_text("aether_heap: 200m\n")
     code, shown = ansible(tmp_path, "pragmatica.aether.rolling_restart", *given)
-    assert code == 2 and "aether_since=TIME" in shown and "[former_name]" in shown, shown
-    assert "aether_serial has no effect any more." in shown
+    assert code == 2 and "aether_change is not a variable to set" in shown, shown
+    assert "Unknown variable aether_serial." in shown
     assert "Unknown variable aether_heep. Did you mean aether_heap?" in shown
     unbroken = shown.replace(" ", "")  # Ansible breaks a long path
     assert "donotread%s/group_vars." % tmp_path in unbroken
@@ -186,21 +166,19 @@ def test_typing_errors():
 @pytest.mark.parametrize(
     ("group", "others", "host", "meant"),
     [
-        ("svc", {}, "n1", "aether_nodes"),  # the Unix group
+        ("aether_node", {}, "n1", None),  # misspelled
         ("staging", {"staging": ["s1"]}, "s1", "staging"),
         ("blue", {"blue": ["n1"]}, "n1", "blue"),  # one of two clusters in aether_nodes
         ("svc", {"svc": ["m1"]}, "n1", None),
-        ("svc", {"svc": [*NODES, "m1"]}, "n1", None),
-        ("svc", {"svc": NODES}, "n1", None),
     ],
 )
 def test_a_stranger_never_counts_as_a_member(group, others, host, meant):
     groups = dict(others, aether_nodes=NODES)
     if meant is None:
         with pytest.raises(AnsibleError, match="aether_user_group"):
-            cluster_group(group, groups, host, has_unix_group=False)
+            cluster_group(group, groups, host)
     else:
-        assert cluster_group(group, groups, host, has_unix_group=False) == meant
+        assert cluster_group(group, groups, host) == meant
 
 
 def test_the_group_in_the_command_is_that_of_the_inventory(monkeypatch):

@@ -47,13 +47,6 @@ def test_reports_are_for_those_who_name_a_folder(tmp_path):
     assert "report" not in checked(aether_report_dir="")
 
 
-def test_a_change_decides_which_former_variables_count():
-    assert "failed" not in checked("add", aether_restart_token="T")
-    assert "aether_since=TIME" in checked("restart", aether_restart_token="T")["msg"]
-    found = checked(aether_heal_attempts=2, aether_sync_attempts=3)
-    assert found["translated"] == [] and "Use that name alone" in found["warnings"][0]
-
-
 BROKEN = "has a template in database.password that Ansible cannot read"
 
 
@@ -97,13 +90,15 @@ def test_a_file_that_a_play_could_not_write_after_its_work(tmp_path, monkeypatch
 
 
 def test_a_blueprint_that_is_missing_is_refused_before_the_lock_is_taken(tmp_path):
-    missing = checked(play={"blueprint": "shop.toml"})["msg"]
-    assert "The controller has no file shop.toml. Correct blueprint." in missing
-    assert "failed" not in checked(play={"blueprint": "shop.toml", "aether_via": "n1"})
+    missing = checked(play={"aether_blueprint": "shop.toml"})["msg"]
+    assert "The controller has no file shop.toml. Correct aether_blueprint." in missing
+    assert "failed" not in checked(play={"aether_blueprint": "shop.toml", "aether_via": "n1"})
     (tmp_path / "shop.toml").touch()
-    assert "failed" not in checked(play={"blueprint": "shop.toml", "playbook_dir": str(tmp_path)})
-    assert "failed" not in checked(play={"blueprint": "org.example:shop:1.0.0"})
-    assert "failed" not in checked(blueprint="shop.toml")  # of the inventory
+    assert "failed" not in checked(
+        play={"aether_blueprint": "shop.toml", "playbook_dir": str(tmp_path)}
+    )
+    assert "failed" not in checked(play={"aether_blueprint": "org.example:shop:1.0.0"})
+    assert "failed" not in checked(aether_blueprint="shop.toml")  # of the inventory
 
 
 def test_an_address_that_leads_every_host_to_itself():

@@ -144,16 +144,6 @@ def test_one_command_installs_the_monitoring_of_several_clusters(tmp_path):
     assert done.returncode == 0, done.stdout
 
 
-def test_the_monitoring_of_a_user_of_the_first_release(tmp_path):
-    """aether_group was the Unix group of the node."""
-    inventory = {
-        "aether_nodes": {"hosts": {"n1": NOWHERE}},
-        "aether_monitoring": {"hosts": {"m1": NOWHERE}},
-    }
-    done = monitoring(tmp_path, dict(inventory, all={"vars": {"aether_group": "svc"}}))
-    assert done.returncode == 0, done.stdout
-
-
 @pytest.mark.every_core
 def test_two_clusters_in_one_inventory(tmp_path):
     """Each is asked alone. Taken for one by mistake, they are refused."""

@@ -70,7 +70,10 @@ def test_both_ways_answer_the_same(three):
     healthy = same("aether_quorum_check", 0)
     assert healthy["quorum"]["have"] == 3 and healthy["cluster"]["leader"] == "n1" and healthy["changed"] is False and healthy["api"] == "v1"
     member = same("aether_node", 0, name="n2")
-    assert member["node"] == {"id": "n2", "state": "ON_DUTY", "healthy": True, "sound": True, "in_sync": True, "has_state": True} and "n2 is a member in sync" in member["msg"]
+    assert (member["needs_restart"], member["only_host_of"], member["held_by"]) == (False, [], ["n1", "n3"])
+    by_alias = inside("aether_quorum_check", endpoints=[three.endpoints["n1"], three.endpoints["n2"]], voters=three.ids)[1]
+    assert "2 of 3" in by_alias["msg"]
+    assert member["node"] == {"id": "n2", "state": "ON_DUTY", "healthy": True, "in_sync": True} and "n2 is a member in sync" in member["msg"]
     for node in three.ids:
         three.set(node, cpu=0.0)  # any other share differs a little between two measurements
     three.wait(lambda: all(str(three.get(n, "/api/slices")).count("ACTIVE") == 2 for n in three.ids), "the instances")
@@ -85,7 +88,7 @@ def test_both_ways_answer_the_same(three):
     refused = same("aether_quorum_check", 1, without=["n2"])
     assert refused["failure"]["kind"] == "quorum" and "would_not_survive" in refused["failure"]["codes"] and "Without n2" in refused["msg"]
     missing = same("aether_node", 1, name="n9", members=["n1", "n2", "n3"])
-    assert missing["failure"] == {"kind": "bad_input", "kinds": ["bad_input"]} and missing["msg"] == "'n9' is not a member of the cluster (n1, n2, n3). [bad_input]"
+    assert missing["failure"] == {"kind": "bad_input"} and missing["msg"] == "'n9' is not a member of the cluster (n1, n2, n3). [bad_input]"
 
 
 @WAYS
@@ -220,7 +223,6 @@ def test_a_controller_without_httpx_is_told_what_to_install(monkeypatch):
     with pytest.raises(AnsibleActionFail) as told:
         action("aether_quorum_check", endpoints=["n1=http://127.0.0.1:1"]).run(task_vars={})
     assert "%s -m pip install 'httpx<1'" % sys.executable in str(told.value)
-    assert inside("aether_config_check", node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)[0] in (0, 1)
 
 
 @pytest.mark.lengthy

@@ -94,9 +94,6 @@ class Members:
     def refusals(self, want: Want) -> list[Finding]:
         return []
 
-    def own_peer(self, node: str) -> str:
-        return node
-
     def start_missing(self, session: Session, look: Look) -> list[str]:
         if any(count > look.layout.targets[artifact] for artifact, count in given_up(look).items()):
             # A blueprint would unload them, and their subscriptions.

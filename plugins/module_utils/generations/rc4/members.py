@@ -89,10 +89,6 @@ class Members:
     def refusals(self, want: Want) -> list[Finding]:
         return [Finding("no_rolling_reboot", NO_ROLLING_REBOOT)] if want.maintenance else []
 
-    def own_peer(self, node: str) -> str:
-        """A replacement under a fresh id is absent from its own peer list."""
-        return ""
-
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return []
 

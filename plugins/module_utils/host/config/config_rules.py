@@ -16,36 +16,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...api.minting import AUTHORITY_KEY, open_keys
-from ...basics.names import NODE_ID
 from ..system.ports import GOSSIP_OFFSET
 
 SHORTEST_SECRET = 16
 KEY_ROLES = ("VIEWER", "OPERATOR", "ADMIN")
 APP_ROLE = re.compile(r"[^:;,\"\s]+")
 KEY_PART = re.compile(r"[^:;\"\s]+")
-
-
-def peer_findings(node: str, peers: Sequence[str], has_ids: bool = True) -> Iterator[str]:
-    """Errors in a peer list. ``node``: the id of the node itself, or its ``host:port``.
-
-    Without ids, as with the API of the runbook, the node itself is not in the list.
-    """
-    form, first = ("id:host:port", NODE_ID.pattern + ":") if has_ids else ("host:port", "")
-    for peer in peers:
-        if not re.fullmatch(first + r"[\w.-]+:[1-9][0-9]{0,4}", peer):
-            yield (
-                "peers: %r is not %s, with letters, digits, '.', '_' and '-' in each part."
-                % (peer, form)
-            )
-    names = {peer.partition(":")[0] if has_ids else peer for peer in peers}
-    places = {":".join(peer.split(":")[-2:]) for peer in peers}
-    if not len(names) == len(places) == len(peers):
-        yield "peers: two nodes have the same id or address. Give each node its own."
-    if node and (node in names) != has_ids:
-        yield (
-            "peers: the node itself (%s) must %sbe in the list, else the nodes count wrong."
-            % (node, "" if has_ids else "not ")
-        )
 
 
 def list_findings(

@@ -31,11 +31,6 @@ def plain_value(value: Any, name: str) -> str:
     return str(value)
 
 
-def command_line(words: Sequence[Any]) -> str:
-    """The value of ExecStart= for a program and its arguments."""
-    return plain_value(words[0], "The program of the service") + arguments(words[1:])
-
-
 def arguments(words: Sequence[Any]) -> str:
     """Further words of a command line, each with a blank before it."""
     line = ""

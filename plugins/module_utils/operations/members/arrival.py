@@ -20,7 +20,6 @@ from ...cluster.look import Look
 from ...cluster.membership import held_by, missing_in, unseen_by, why_no_member
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import only_host_of
-from ..legacy_results import of_node
 from ..session import Session
 from ..via_leader import write_through
 
@@ -174,11 +173,11 @@ def node_result(look: Look | None, node: str, restart: str = "") -> Data:
         return {"node": {"id": node}}
     member = look.members[node]
     shown = {"state": member.state, "healthy": member.healthy, "in_sync": member.has_state}
-    result = {
+    return {
         "node": {"id": node, **shown},
+        "needs_restart": bool(restart),
         "restart_reason": restart,
         "missing_in": missing_in(look, node),
         "held_by": held_by(look, node),
         "only_host_of": only_host_of(look, node) if restart else [],
     }
-    return of_node(result)

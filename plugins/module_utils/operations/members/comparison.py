@@ -16,7 +16,6 @@ from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...cluster.setting_changes import OF_OTHER_PLAYS, setting_changes
 from ...host.config.description import OF_PROCESS, option_name
-from ...host.config.node import EXIT_WHEN_OUT_OF_HEAP
 from ...host.installed.belonging import peers_of
 from ...host.installed.running import NOT_OURS
 from ...host.system.unit import UNIT, UNMASK
@@ -296,12 +295,6 @@ def _other_arguments(host: Host) -> Iterator[str]:
     runs = [word for word in state.command[1:] if not OF_PROCESS.fullmatch(word)]
     words = [word for word in wanted.arguments or runs if not OF_PROCESS.fullmatch(word)]
     extra, absent = [w for w in runs if w not in words], [w for w in words if w not in runs]
-    if EXIT_WHEN_OUT_OF_HEAP in absent:  # the units of 0.7.0 and earlier lack it
-        absent.remove(EXIT_WHEN_OUT_OF_HEAP)
-        yield (
-            "the node hangs when it is out of heap. When a playbook restarts it, it gets a unit"
-            f" with {EXIT_WHEN_OUT_OF_HEAP}, and then comes back by itself."
-        )
     if extra or absent:
         text = "the process runs with %s, where the inventory has %s."
         yield text % (" ".join(extra) or "nothing", " ".join(absent) or "nothing")

@@ -39,7 +39,6 @@ ARGUMENT_SPEC: Data = {
     "service": {"type": "dict", "default": {}},
     "step": {"type": "dict", "default": {}},
     "attempts": {"type": "int", "default": 8},
-    "artifacts": {"type": "dict", "default": {}},
     "trial_seconds": {"type": "float", "default": 0.0},
     "check_path": {"type": "str"},
     "check_headers": {"type": "dict", "no_log": True},

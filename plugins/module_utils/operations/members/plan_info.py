@@ -29,7 +29,6 @@ from ...cluster.standby import standby_notes, standby_of, standby_refusals
 from ...host.config.config_rules import KEY_ROLES
 from ..applications.count_plan import RULE_SPEC, rule_of
 from ..generation import Generation
-from ..legacy_results import of_plan
 from ..measuring import estimate, measure, measure_again
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, capacity_report, machines_of
@@ -301,28 +300,26 @@ def _as_data(
         )
         summary.append(text % (began, began))
     forms = want.change != "full_restart" and not plan.anew
-    return of_plan(
-        {
-            "change": want.change,
-            "api": look.api,
-            "at": time.time(),
-            "steps": [step.as_data() for step in plan.steps],
-            "fallback": [step.as_data() for step in plan.fallback],
-            "members": [i for i in look.ids if i not in want.remove],
-            "retired": [*look.retired, *(want.remove if want.keep_lists else ())],
-            "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],
-            "everyone": [host.host for host in hosts if host.is_reached],
-            "baseline": list(look.with_state),
-            "left_down": [i for i in want.limited if not look.members[i].answers],
-            "ran": active_counts(look),
-            "leader": look.leader,
-            "refusals": [r.as_data() for r in plan.refusals],
-            "notes": list(plan.notes),
-            "summary": summary,
-            "since": began,
-            "save": plan.save,
-            "anew": plan.anew,
-            "done": plan.done,
-            "stays_stopped": standby_of(hosts).is_stopped,
-        }
-    )
+    return {
+        "change": want.change,
+        "api": look.api,
+        "at": time.time(),
+        "steps": [step.as_data() for step in plan.steps],
+        "fallback": [step.as_data() for step in plan.fallback],
+        "members": [i for i in look.ids if i not in want.remove],
+        "retired": [*look.retired, *(want.remove if want.keep_lists else ())],
+        "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],
+        "everyone": [host.host for host in hosts if host.is_reached],
+        "baseline": list(look.with_state),
+        "left_down": [i for i in want.limited if not look.members[i].answers],
+        "ran": active_counts(look),
+        "leader": look.leader,
+        "refusals": [r.as_data() for r in plan.refusals],
+        "notes": list(plan.notes),
+        "summary": summary,
+        "since": began,
+        "save": plan.save,
+        "anew": plan.anew,
+        "done": plan.done,
+        "stays_stopped": standby_of(hosts).is_stopped,
+    }

@@ -19,7 +19,6 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
 from ...cluster.host import read_hosts
 from ...saving import restart_journal, saved
-from ..legacy_results import of_cluster
 from ..session import Session
 from .gathered import Gathered
 
@@ -37,7 +36,7 @@ def place(params: Options, session: Session) -> Data:
         folder, name, phase = params["directory"], os.path.basename(left["path"]), left["phase"]
     path = os.path.join(folder, name)
     return {
-        "saved": [of_cluster(entry) for entry in found],
+        "saved": found,
         "path": path,
         "phase": phase,
         "unfinished": path if phase else "",

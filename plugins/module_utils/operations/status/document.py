@@ -15,7 +15,6 @@ from ...cluster.load import Load, rounded
 from ...cluster.look import Look
 from ...cluster.placement import unsettled
 from ...cluster.report import short
-from ..legacy_results import of_cluster
 from ..measuring import SHORT_WINDOW, measure
 from ..session import Session, cluster_data
 from ..via_leader import ask_each, ask_members
@@ -34,18 +33,16 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
         "lifecycle": [{"node": n, "state": s} for n, s in states] if look.reliable else None,
         "slices": _slices(look) if look.reliable else None,
     }
-    document: Data = of_cluster(
-        {
-            "api": session.dialect.NAME,
-            "leader": look.leader,
-            "ids": list(look.ids),
-            "majority": look.holds("majority"),
-            "complete": look.holds("complete"),
-            "settled": not unsettled(look),
-            "can_lose": look.can_lose,
-            **{subset: known[subset] for subset in wanted if subset in known},
-        }
-    )
+    document: Data = {
+        "api": session.dialect.NAME,
+        "leader": look.leader,
+        "ids": list(look.ids),
+        "majority": look.holds("majority"),
+        "complete": look.holds("complete"),
+        "settled": not unsettled(look),
+        "can_lose": look.can_lose,
+        **{subset: known[subset] for subset in wanted if subset in known},
+    }
     troubles: list[str] = []
     answering = [view.id for view in look.answering]
     questions = {

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections import defaultdict
 from collections.abc import Sequence
 
@@ -62,23 +61,14 @@ def of_saved_states(hosts: Sequence[Host]) -> list[ToFix]:
         for state in host.state.saved_states.get("passed_over", ()):
             copies[state["number"]].append((host.host, state))
     needed = majority(sum(not host.retired for host in hosts))
-    return [_passed_over(*same[0]) for same in copies.values() if len(same) >= needed]
+    return [_damaged(*same[0]) for same in copies.values() if len(same) >= needed]
 
 
-def _passed_over(host: str, state: Data) -> ToFix:
+def _damaged(host: str, state: Data) -> ToFix:
     number = state["number"]
-    dismiss = f"remove the folder that ends in -{number} from aether_keeper_dir on each host."
-    if not state["slices"]:
-        return ToFix(
-            "damaged_state",
-            f"The saved state {number} is damaged, and the cluster has started without it. Repeat"
-            f" the last changes before the outage; {state['path']} on {host} may show them. Then"
-            f" {dismiss}",
-        )
     return ToFix(
-        "passed_over",
-        f"The cluster has started without {', '.join(state['slices'])} of the saved state {number}."
-        " Keepers of an older collection version pass over a state of that format. Restore it. If"
-        f" you have removed these slices yourself, {dismiss}",
-        {"host": host, "path": shlex.quote(state["path"])},
+        "damaged_state",
+        f"The saved state {number} is damaged, and the cluster has started without it. Repeat"
+        f" the last changes before the outage; {state['path']} on {host} may show them. Then"
+        f" remove the folder that ends in -{number} from aether_keeper_dir on each host.",
     )

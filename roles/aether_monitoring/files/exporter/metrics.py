@@ -86,12 +86,6 @@ METRICS = {
     for labels, metrics in BY_LABELS.items()
     for name, text in metrics.items()
 }
-# Names of release 0.1.0 -> today's. Both are exported, because alerts of users have the old ones.
-FORMER = {
-    "aether_member_sound": "aether_member_healthy",
-    "aether_cluster_voters": "aether_cluster_members",
-    "aether_cluster_sound_members": "aether_cluster_healthy_members",
-}
 OF_CALLS = ("node", "artifact", "slice")
 COUNTERS = {
     "aether_slice_calls_total": ("Calls that a slice has served on the member", OF_CALLS),

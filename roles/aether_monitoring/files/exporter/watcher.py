@@ -19,7 +19,7 @@ from typing import Any
 
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
-from .metrics import COUNTERS, FORMER, METRICS
+from .metrics import COUNTERS, METRICS
 from .side import Observation, Side
 from .traffic import sides_with_traffic
 from .values import Sample, Samples
@@ -125,7 +125,4 @@ def _families(samples_by_cluster: Mapping[str, Samples]) -> list[Any]:
         for name, value, *labels in samples:
             if value is not None:
                 families[name].add_metric((cluster, *labels), float(value))
-    for former, name in FORMER.items():
-        families[former] = GaugeMetricFamily(former, f"Old name of {name}")
-        families[former].samples = [s._replace(name=former) for s in families[name].samples]
     return list(families.values())

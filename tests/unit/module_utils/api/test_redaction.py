@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction im
     without_credentials,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
-    command_line,
+    arguments,
     environment_lines,
     read_environment,
 )
@@ -100,7 +100,7 @@ def test_data_is_redacted_by_names_and_by_values():
 def test_a_unit_keeps_what_the_node_is_started_with():
     options = ["-Xmx2g", "-Ddb.pin=" + SECRET, "-Dverbose=true", "--peers=n1:10.0.0.1:8090"]
     unit = "[Service]\nUser=aether\nEnvironment=INTERVAL=300 \"DB_PASSWORD=a b\"\nSetCredential=db:sesame\nExecStart=%s\nRestart=on-failure\n"
-    unit %= command_line(["/usr/bin/java", *options])
+    unit %= "/usr/bin/java" + arguments(options)
     text, secrets = split_unit(unit)
     assert text.splitlines() == [
         "[Service]", "User=aether", "Environment=INTERVAL=300 DB_PASSWORD=" + HIDDEN, "SetCredential=" + HIDDEN,

@@ -33,11 +33,6 @@ def recovery(states, shown=(), **options):
     return restoring.for_recovery(states, RestartRun("recover", options, shown, "n1"))
 
 
-def test_the_first_keepers_tell_only_one_version():
-    told = report_from({"cluster": "shop", **OLD.version._asdict()})
-    assert told == Report((OLD.version,), cluster="shop", is_old=True)
-
-
 def test_a_report_survives_its_way():
     report = Report(BOTH, agreed=lineage.mark(OLD.version), told_heads=(lineage.Copy(NEW.version),))
     more = {"generation": "rc4", "endpoints": ["n1=url"], "leaving": ["n3"], "cpu_limit": 0.5}

@@ -39,9 +39,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
     Version,
     mark,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.legacy.newest_state import (
-    newest_state,
-)
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from support.clusters.builders import cluster, gone, member
@@ -218,30 +215,6 @@ def test_what_the_keepers_say_is_told_in_a_sentence():
     lie = dict(number=2**53 - 1, at="9999-12-31T23:59:59Z", digest="x")
     assert said(n1=new, n2=new, n3=lie).startswith("Saved state: version 7 of")
     assert keepers.report_from(["x"]) is None is keepers.report_from({"cluster": 3})
-
-
-def test_the_newest_state_on_the_hosts_goes_by_number():
-    old, new = "/s/shop-20261230T000000Z-9", "/s/shop-20261217T182016Z-12"
-    found = newest_state({"a": [old], "b": [old, new], "c": [], "d": ["/s/other", new + ".part"]})
-    assert found == {
-        "host": "b",
-        "path": new,
-        "number": 12,
-        "at": "20261217T182016Z",
-        "hosts": ["a", "b"],
-    }
-    assert (
-        newest_state({"a": [old], "b": [], "c": []}, True)
-        == {}
-        != newest_state({"a": [old], "b": [], "c": []})
-    )
-
-
-def test_a_state_that_one_host_has_saved_alone_is_not_the_newest():
-    alone, agreed = "/s/shop-20300101T000000Z-12", "/s/shop-20261217T182016Z-10"
-    found = {"a": [alone], "b": [agreed], "c": [agreed]}
-    assert newest_state(found)["number"] == 10 == newest_state(found, True, 3)["number"]
-    assert newest_state({"a": [alone], "b": [agreed]}, False, 3)["number"] == 12
 
 
 VERSIONS = st.builds(

@@ -67,9 +67,9 @@ def test_the_newest_version_wins_that_a_majority_may_have_had(reports, number):
     assert keepers(*reports).winner().number == number
 
 
-def test_the_leader_restores_first_and_an_old_keeper_last():
-    all_three = keepers(saved("7a", is_old=True), saved("7a"), saved("7a"), leader="n3")
-    assert all_three.restorers(all_three.own) == ["n3", "n2", "n1"]
+def test_the_leader_restores_first():
+    all_three = keepers(saved("7a"), saved("7a"), saved("7a"), leader="n3")
+    assert all_three.restorers(all_three.own) == ["n3", "n1", "n2"]
 
 
 def test_hosts_agree_on_the_newest_state_of_a_majority():

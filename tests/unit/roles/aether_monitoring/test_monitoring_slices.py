@@ -54,13 +54,6 @@ def test_a_blueprint_that_the_product_removed(text):
     assert 'aether_blueprint_removed{blueprint="%s",cluster="shop"} 1.0' % GONE in text
 
 
-def test_former_names_have_the_same_values(text, exporter):
-    assert set(exporter.metrics.FORMER.values()) <= set(exporter.metrics.METRICS)
-    for former, name in exporter.metrics.FORMER.items():
-        lines = [line for line in text.splitlines() if line.startswith(name + "{")]
-        assert lines and all(line.replace(name, former) in text for line in lines)
-
-
 def test_values_of_the_user_stay_values_in_the_rules():
     url = 'http://wiki/"a": b'
     for group in yaml.safe_load(rules(aether_monitoring_runbook_url=url))["groups"]:

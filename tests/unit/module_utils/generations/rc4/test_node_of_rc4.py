@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_s
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import Membership
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
     peers_of,
@@ -28,7 +29,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.r
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     comparison,
-    start_check,
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.start import (
+    verify_start,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
@@ -43,7 +47,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_no
 )
 from simrc4.testing import Cluster
 from simrc4.world import World
-from support.clusters.fakes import run
+from support.clusters.fakes import parameters
 from support.files.node_jars import node_jar
 from support.plays.host_variables import inventory
 from support.plays.rc4_plays import environment_of
@@ -105,12 +109,14 @@ def test_an_open_api_is_noticed_before_there_is_a_leader(reads_management_mode):
         toml = 'security_mode = "none"\n[management]\nsecurity_mode = "api-key"\n'
         cluster.start_node("n1", "n1-1", {name + "-1": name for name in NAMES}, toml)
         cluster.advance(10)
-        given = {"name": "n1", "start": {"running": True}, "keys_configured": True, "api": "rc4"}
-        if reads_management_mode:
-            assert run(start_check, cluster, ids=["n1"], **given)["answered"]
-            return
-        with pytest.raises(AetherError, match="Set aether_app_access to api_key"):
-            run(start_check, cluster, ids=["n1"], **given)
+        given = parameters(quorum_check, endpoints=cluster.endpoint_list(["n1"]), api="rc4")
+        wanted = {"keys": True, "peers": [], "release": "", "banner": "", "tls": False}
+        with Session(given) as session:
+            if reads_management_mode:
+                assert verify_start(session, "n1", {"running": True}, wanted)
+                return
+            with pytest.raises(AetherError, match="Set aether_app_access to api_key"):
+                verify_start(session, "n1", {"running": True}, wanted)
 
 
 def test_a_replacement_is_absent_from_its_peer_list_and_its_host_still_knows_it():

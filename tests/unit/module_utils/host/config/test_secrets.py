@@ -15,7 +15,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.conf
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting import open_keys
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_preflight
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import node_secrets
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import HIDDEN, scrubbed
@@ -85,16 +84,13 @@ def test_a_key_in_clear_is_for_its_owner_alone(tmp_path):
 
 
 @pytest.mark.parametrize("variables", [{"aether_tls_key": "PATH"}, {"aether_client_key": "PATH"}, {"aether_tls_own_ca": "FOLDER"}])
-def test_a_key_that_is_open_to_others_is_found_by_preflight_and_before_a_configuration_is_written(tmp_path, variables):
+def test_a_key_that_is_open_to_others_is_found_by_preflight(tmp_path, variables):
     key = tmp_path / "ca.key"
     key.write_text("-----BEGIN PRIVATE KEY-----\nMHc=\n")
     key.chmod(0o644)
     given = {name: value.replace("PATH", str(key)).replace("FOLDER", str(tmp_path)) for name, value in variables.items()}
     (entry,) = for_preflight(inventory({"n1": dict(given, aether_api="runbook")}))
     assert any("%s has a private key, and other users" % key in sentence for sentence in entry["errors"])
-    options = {name.replace("aether_", "").replace("tls_own_ca", "own_ca"): value for name, value in given.items()}
-    with pytest.raises(AetherError, match="has a private key, and other users"):
-        config_check.run(parameters(config_check, node_id="n1", peers=["10.0.0.2:8090"], api="runbook", **options), Session)
 
 
 def test_a_key_in_a_variable_is_not_taken_for_a_path():

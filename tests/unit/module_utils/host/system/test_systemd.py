@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
-    command_line,
+    arguments,
     environment_lines,
     plain_value,
 )
@@ -35,7 +35,7 @@ TEXT = st.text(
 def written(words):
     """The command line, or None where a word is refused."""
     try:
-        return command_line(["/bin/true", *words])
+        return "/bin/true" + arguments(words)
     except ValueError:
         assert not all(word.isprintable() for word in words)
         return None
@@ -123,4 +123,4 @@ def test_usual_arguments_need_no_quotes():
         "/opt/aether/current/aether-node.jar",
         "--peers=n1:192.0.2.1:8090,n2:192.0.2.2:8090",
     ]
-    assert command_line(words) == " ".join(words)
+    assert arguments(words) == " " + " ".join(words)

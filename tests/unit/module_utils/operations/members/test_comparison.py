@@ -5,7 +5,6 @@
 """What runs on a host, compared with the inventory: in status, in a plan, and before a restart."""
 
 import json
-import shlex
 from dataclasses import replace
 from pathlib import Path
 
@@ -232,39 +231,6 @@ def test_a_plan_names_the_settings_that_it_removes(shop, change, lacking, named)
     assert summary.count(named) == 1
     assert "n1, n2, n3: variables of another play" in summary
     assert "4711" not in summary
-
-
-def start_as_version_0_7_did(shop, *options):
-    """``options``: the user's, which that version put last."""
-    variables = {**VARIABLES, "aether_java_options": list(options)}
-    for name, entry in shop.hosts.items():
-        seen = entry["seen"]
-        seen.update(as_written(name, seen["peers"], variables))
-        seen["command"] = shlex.split(
-            "java -Xmx128m -XX:+UseZGC -Dmaven.repo.local=/var/lib/aether/repository"
-            f" {' '.join(options)} -jar /opt/aether/current/aether-node.jar"
-            f" --config=/etc/aether/aether.toml --node-id={name} --port=8090"
-            f" --management-port=8080 --peers={','.join(seen['peers'])}"
-        )
-        entry["wanted"] = wanted_node(variables, name, seen)
-
-
-@pytest.mark.lengthy
-def test_a_unit_of_0_7_is_named_and_site_restarts_nobody_for_it(shop):
-    start_as_version_0_7_did(shop)
-    ((sentence, play),) = shop.attention()
-    assert sentence.startswith("n1, n2, n3: the node hangs when it is out of heap.")
-    assert play == "rolling_restart"
-    site, restart = shop.plan("start"), shop.plan("restart")
-    assert not site["steps"] and not site["refusals"] and "out of heap" in site["notes"][0]
-    assert len(restart["steps"]) == 3 and not restart["remaining"]
-
-
-@pytest.mark.lengthy
-@pytest.mark.parametrize("option", ["-XX:+ExitOnOutOfMemoryError", "-XX:-ExitOnOutOfMemoryError"])
-def test_a_unit_of_0_7_with_the_users_own_choice_needs_no_restart(shop, option):
-    start_as_version_0_7_did(shop, option)
-    assert shop.attention() == []
 
 
 @pytest.mark.parametrize(

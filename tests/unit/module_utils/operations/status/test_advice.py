@@ -1009,20 +1009,9 @@ def state_of_a_newer_format(april):
     april.drift.clear()
 
 
-@case("passed_over")
-def older_keepers_have_restored(april):
-    april.task(state, state="saved", allow=["blueprint"], path=str(april.folder / "saved"))
-    yield from passed_over(april, CART)
-
-
 @case("damaged_state")
 def damaged_on_every_host(april):
-    yield from passed_over(april)
-
-
-def passed_over(april, *slices):
-    """tests/faults/test_hosts_with_a_past.py shows that the restore ends this."""
-    lost = {"path": str(april.folder / "saved"), "number": "7", "slices": slices}
+    lost = {"path": str(april.folder / "saved"), "number": "7"}
     april.drift = {name: {"saved_states": {"passed_over": [lost]}} for name in april.names}
     yield
     april.drift.clear()
