@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import atexit
 import os
-import shlex
 import socket
 import sys
 import time
@@ -32,6 +31,9 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.known_
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import change_report
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.failure_reasons import reason
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.shown_command import (
+    shown_command,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.task_results import (
     CHANGES_A_MEMBER,
     TaskResults,
@@ -55,10 +57,9 @@ class CallbackModule(TaskResults):
     def v2_playbook_on_start(self, playbook: Any) -> None:
         """One command may run several playbooks, each with a report of its own."""
         user = os.environ.get("SUDO_USER") or os.environ.get("USER") or os.getuid()
-        command = shlex.join([os.path.basename(sys.argv[0]), *sys.argv[1:]])
         user = "%s@%s" % (user, socket.gethostname())
         versions = {"ansible-core": __version__}
-        self._report = change_report.Report(user=user, command=command, versions=versions)
+        self._report = change_report.Report(user=user, versions=versions)
         self._path = ""
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
@@ -109,7 +110,10 @@ class CallbackModule(TaskResults):
             folder, data["cluster"] = self._wanted["folder"], self._wanted["cluster"]
             self._path = change_report.path_of(folder, data["cluster"], data["change"])
             self._redactor = Redactor(known_secrets(Inventory(*self.variables()), results=False))
+            extra_vars = context.CLIARGS.get("extra_vars") or ()
+            self._command = shown_command(sys.argv, extra_vars, self._redactor)
+        shown = {**self._redactor.document(data), "command": self._command}
         try:
-            change_report.write(self._path, self._redactor.document(data))
+            change_report.write(self._path, shown)
         except OSError as error:
             self._display.warning("The report %s cannot be written: %s" % (self._path, error))

@@ -19,6 +19,7 @@ from typing import Any, TypeVar
 from ..basics.errors import AetherError
 from ..cluster.answers import Answered
 from .client import Answer, Client, Endpoint, EndpointTrouble, NoConnection
+from .redaction import query_secrets, quoted_forms, scrubbed, without_credentials, without_query
 from .untrusted import Cleaner
 
 Self = TypeVar("Self", bound="Requests")
@@ -28,12 +29,19 @@ PATH = re.compile(r"/[!-~]*")
 HEADER_NAME, HEADER_VALUE = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII), re.compile(r"[\t -~]*")
 
 
+def why_no_path(path: str | None) -> str:
+    """Say why no request can be made of a check_path. Empty if one can, and without a path."""
+    if not path or PATH.fullmatch(path):
+        return ""
+    whole = without_credentials(path)  # first, because a URL's password may have a ? in it
+    shown = without_query(whole)
+    shown += "" if shown == whole else "?..."
+    return f"check_path is {shown!r}. Give only the path, such as /notes/count."
+
+
 def checked_headers(path: str, headers: Mapping[Any, Any]) -> dict[str, str]:
     """The headers as text. Raises AetherError (``bad_input``) if no request can be made of both."""
-    if path and not PATH.fullmatch(path):
-        shown = without_query(path)
-        shown += "" if shown == path else "?..."
-        message = f"check_path is {shown!r}. Give only the path, such as /notes/count."
+    if message := why_no_path(path):
         raise AetherError("bad_input", message)
     found = {}
     for name, value in headers.items():
@@ -52,13 +60,17 @@ def checked_headers(path: str, headers: Mapping[Any, Any]) -> dict[str, str]:
 class Requests:
     """Sends requests in the background while a ``with`` block runs.
 
-    ``endpoints``: the application's port of each member.
+    ``endpoints``: the application's port of each member. The attribute ``path`` is for messages:
+    it lacks the query, which may have a token.
     """
 
     def __init__(
         self, client: Client, endpoints: Sequence[Endpoint], path: str, headers: Mapping[str, Any]
     ):
-        self._client, self._path, self._headers = client, path, checked_headers(path, headers)
+        self._client = client
+        self._target = path
+        self._headers = checked_headers(path, headers)
+        self.path = without_query(path)
         self.members = [endpoint.name or endpoint.url for endpoint in endpoints]
         self._answers: list[Answered] = []
         self._end = threading.Event()
@@ -83,7 +95,7 @@ class Requests:
 
     def _ask(self, endpoint: Endpoint) -> None:
         while not self._end.is_set():
-            self._answers.append(ask_once(self._client, endpoint, self._path, self._headers))
+            self._answers.append(ask_once(self._client, endpoint, self._target, self._headers))
             self._end.wait(PAUSE)
 
 
@@ -112,15 +124,11 @@ def ask_each_once(
     return client.ask_all(lambda endpoint: ask_once(client, endpoint, path, headers), endpoints)
 
 
-def without_query(path: str) -> str:
-    """Return the part of a path that may be shown. The query may have a token."""
-    return path.partition("?")[0]
-
-
 def _without_secrets(problem: str, path: str, headers: Mapping[str, str]) -> str:
     """An application may quote the token that it refuses, without the word Bearer."""
     words = [word for value in headers.values() for word in value.split()]
-    return Cleaner(words).text(problem.replace(path, without_query(path)))
+    problem = scrubbed(problem.replace(path, without_query(path)), query_secrets(path))
+    return Cleaner(quoted_forms(words)).text(problem)
 
 
 def _problem(answer: Answer) -> str:

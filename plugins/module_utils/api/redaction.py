@@ -15,7 +15,7 @@ import re
 import shlex
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Callable
-from urllib.parse import quote, unquote
+from urllib.parse import quote, quote_plus, unquote, unquote_plus
 
 from .untrusted import HIDDEN, Cleaner
 
@@ -57,6 +57,9 @@ _CREDENTIALS = (
     ),
     re.compile(r"(\b(?:Bearer|Basic) )(\S+)"),
 )
+# What follows the path of a request: its query, its parameters, or a fragment.
+_AFTER_PATH = re.compile(r"[?;#].*", re.S)
+_PATH_WITH_QUERY = re.compile(r"(?<!\S)(/[^\s\"?]{0,500})\?[^\s\"]+")
 _PRIVATE_KEY = re.compile(
     r"-----BEGIN [A-Z ]*PRIVATE KEY-----(?:(?!-----BEGIN).)*?-----END [A-Z ]*PRIVATE KEY-----", re.S
 )
@@ -134,8 +137,34 @@ def _in_patterns(text: str) -> list[str]:
     return [secret for secret in found if secret != HIDDEN]
 
 
+def without_query(path: str) -> str:
+    """Return the part of a request's path that may be shown. The rest may have a token."""
+    return _AFTER_PATH.sub("", path)
+
+
+def without_queries(text: str) -> str:
+    """Return the text without the queries of the paths in it."""
+    return _PATH_WITH_QUERY.sub(r"\1", text)
+
+
+def query_secrets(path: str) -> Iterator[str]:
+    """List what may be secret in a request's path: its query, and each value in it.
+
+    An application or a proxy may repeat them as they were sent, or decoded.
+    """
+    query = path.removeprefix(without_query(path))[1:]
+    for decode in (str, unquote, unquote_plus):
+        if len(query) >= SHORTEST_NAMED:
+            yield decode(query)
+        for parameter in re.split(r"[&;?#]", query):
+            name, equals, value = parameter.partition("=")
+            secret = decode(value if equals else name)
+            if len(secret) >= SHORTEST or _is_secret(name, secret):
+                yield secret
+
+
 def quoted_forms(secrets: Iterable[Any]) -> list[str]:
-    """Each secret as it is, and as libraries quote it: in JSON, in a URL, as text or bytes.
+    """Each secret as it is, and as programs quote it: in JSON, a URL or a shell, as text or bytes.
 
     The longest comes first, because one may contain another.
     """
@@ -144,7 +173,8 @@ def quoted_forms(secrets: Iterable[Any]) -> list[str]:
         for text in (secret, secret.strip()):
             data = text.encode("utf-8", "backslashreplace")
             forms |= {text, json.dumps(text)[1:-1], repr(text)[1:-1], repr(data)[2:-1]}
-            forms.add(quote(data, safe=""))
+            forms |= {quote(data, safe=""), quote(data), quote_plus(data)}
+            forms |= {json.dumps(text, ensure_ascii=False)[1:-1], text.replace("'", "'\"'\"'")}
     return sorted(forms - {""}, key=len, reverse=True)
 
 
@@ -196,7 +226,8 @@ class Redactor:
         self._known = re.compile(known or r"(?!)")
 
     def text(self, text: str) -> str:
-        lines = _PRIVATE_KEY.sub(HIDDEN, self._known.sub(HIDDEN, text)).splitlines()
+        text = _PRIVATE_KEY.sub(HIDDEN, self._known.sub(HIDDEN, text))
+        lines = without_queries(text).splitlines()
         clean = Cleaner().text
         return "\n".join(clean(without_credentials(line).expandtabs(4)) for line in lines)
 
@@ -229,6 +260,8 @@ def secret_values(name: str, value: Any, everything: bool = False) -> Iterator[s
     text, found = str(value), []
     if name.lower() == "aether_state_copy":  # a command that fails may quote its arguments
         yield from secret_values("", _words(text)[1:], everything=True)
+    if name.lower() == "aether_check_path":
+        yield from query_secrets(text)
     if _is_secret(name, text) or everything and len(text) >= SHORTEST:
         # A key in a journal has one line in each entry.
         found += [*text.splitlines(), *secret_arguments(text.split())]

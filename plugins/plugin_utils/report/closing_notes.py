@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from ansible import constants as C
 
 from ...module_utils.api.node_release import OF_APRIL
+from ...module_utils.api.redaction import without_query
 from ...module_utils.cluster.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
 from ...module_utils.operations.step_log import StepLog
@@ -131,7 +132,7 @@ def failed_probes(probes: Sequence[Mapping[str, int]], path: str) -> list[str]:
     """``probes``: what aether_node has returned in each step."""
     failed, sent = (sum(step[name] for step in probes) for name in ("failed", "requests"))
     text = "%d of %d probes of %s failed on the members that stayed in service."
-    return [text % (failed, sent, path)] if sent else []
+    return [text % (failed, sent, without_query(path))] if sent else []
 
 
 def unused_capacity(slices: Mapping[str, Sequence[str]], has_counts: bool) -> list[str]:

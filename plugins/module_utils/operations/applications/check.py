@@ -30,9 +30,11 @@ class Check(Requests):
 
     def __init__(self, session: Session, members: Sequence[Endpoint], params: Options):
         """``members``: the application's port of each. Without a path, nothing is asked."""
-        self.session, self.params, self.path = session, params, params["check_path"]
+        self.session = session
+        self.params = params
+        path = params["check_path"] or ""
         headers = params["check_headers"] or {}
-        super().__init__(session.client, members if self.path else (), self.path, headers)
+        super().__init__(session.client, members if path else (), path, headers)
         self.began = {"before": time.monotonic()}
 
     def during(self, phase: str) -> list[Answered]:

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from ...api.application import PATH
+from ...api.application import why_no_path
 from ...api.client import Endpoint, EndpointTrouble
 from ...api.endpoints import at_port
 from ...basics.errors import AetherError, Options
@@ -140,9 +140,8 @@ def _checked_folders(params: Options) -> list[Path]:
     """Return where JARs are looked for. Raises AetherError with all that is wrong."""
     folders = params["jars"] or ()
     mistakes = [f"'jars' has {f}, which is no directory." for f in folders if not Path(f).is_dir()]
-    path = params["check_path"]
-    if path and not PATH.fullmatch(path):
-        mistakes.append(f"check_path is {path!r}. Give only the path, such as /notes/count.")
+    if mistake := why_no_path(params["check_path"]):
+        mistakes.append(mistake)
     if mistakes:
         raise bad_input(mistakes)
     return [Path(folder) for folder in folders] or [Path(params["src"]).parent]

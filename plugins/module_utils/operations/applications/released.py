@@ -17,6 +17,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from ...api.redaction import without_queries
 from ...basics.errors import Data
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
@@ -156,6 +157,8 @@ class Record:
         with suppress(ValueError):
             data = json.loads(ask(session, session.dialect.overrides).get(record.key) or "{}")
             record.data = data if isinstance(data, dict) else {}
+        if outcome := record.data.get("outcome"):  # until 0.14.0, it had the whole check_path
+            record.data["outcome"] = without_queries(str(outcome))
         return record
 
     @property

@@ -133,7 +133,7 @@ def _wait_until_serving(session: Session, node: str, path: str, headers: dict[st
         why = why_not_serving(session, node, UNKNOWN) if session.dialect.CAN_APPLY else ""
         problems = [answer.problem for answer in probes.between(0.0)] or ["nothing yet"]
         if own and problems[-1] and not why:
-            why = "%s answers %s" % (path, problems[-1])
+            why = "%s answers %s" % (probes.path, problems[-1])
         return not why, "%s does not serve the application: %s." % (node, why)
 
     with Requests(session.client, own, path, headers) as probes:

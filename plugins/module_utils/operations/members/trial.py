@@ -87,7 +87,8 @@ def try_out(
     health = session.dialect.HEALTH
     asked = {health: Requests(session.client, members, health, {})}
     if path:
-        asked[path] = Requests(session.client, applications(session), path, headers or {})
+        probes = Requests(session.client, applications(session), path, headers or {})
+        asked[probes.path] = probes
     troubled = Lasting()
 
     def trouble(look: Look, now: float) -> str:

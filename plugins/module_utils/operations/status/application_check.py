@@ -12,8 +12,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ...api.application import ask_each_once, checked_headers, without_query
+from ...api.application import ask_each_once, checked_headers
 from ...api.endpoints import at_port
+from ...api.redaction import without_query
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ..session import Session

@@ -39,7 +39,7 @@ def prove(params: Options, session: Session) -> Data:
         return not problem, problem
 
     def poll_with_probes() -> Polled:
-        problem = _why_unanswered(probes, params)
+        problem = _why_unanswered(probes)
         return not problem, problem
 
     waited = session.wait(poll, FIT_WITHIN, longest_pause=SOON)
@@ -65,9 +65,9 @@ def observe(params: Options, session: Session) -> Data:
             time.sleep(SOON)
             problem = (
                 _why_unfit(session, expected)
-                or _why_unanswered(probes, params)
+                or _why_unanswered(probes)
                 or why_no_traffic(params, session)
-                or _why_unreliable(probes, params)
+                or _why_unreliable(probes)
             )
             if troubled.has_lasted(problem, BAD_AFTER):
                 raise AetherError("not_proven", f"{expected.group} has turned bad. {problem}")
@@ -94,19 +94,17 @@ def _probes(params: Options, session: Session) -> Requests:
     return Requests(session.client, applications(session) if path else [], path, headers)
 
 
-def _why_unanswered(probes: Requests, params: Options) -> str:
-    path = params["check_path"]
-    if not path:
+def _why_unanswered(probes: Requests) -> str:
+    if not probes.path:
         return ""
     since = time.monotonic() - RECENT
     recent = [answer for answer in probes.between(0.0) if answer.at + answer.seconds >= since]
-    problem = unproven(recent, probes.members, path)
+    problem = unproven(recent, probes.members, probes.path)
     return f"{problem}." if problem else ""
 
 
-def _why_unreliable(probes: Requests, params: Options) -> str:
+def _why_unreliable(probes: Requests) -> str:
     total = measure(probes.between(0.0))
     if total.failed <= max(TOLERATED_FAILURES, TOLERATED_SHARE * total.requests):
         return ""
-    path = params["check_path"]
-    return f"{total.failed} of {total.requests} requests to {path} failed ({total.problem})."
+    return f"{total.failed} of {total.requests} requests to {probes.path} failed ({total.problem})."
