@@ -63,8 +63,13 @@ class Application:
         assert found, "%s is in no folder of --application-jars" % file
         return found[0]
 
-    def version(self, major: int, folder: Path, broken: str = "") -> Application:
-        """Write a version with another first digit. ``broken``: a slice that cannot start in it."""
+    def version(
+        self, major: int, folder: Path, broken: str = "", can_insert: bool = True
+    ) -> Application:
+        """Write a version with another first digit. ``broken``: a slice that cannot start in it.
+
+        Without ``can_insert``, its slices start, but the database rejects their INSERT statements.
+        """
         folder = folder / ("%s-%d" % (self.name, major))
         folder.mkdir(exist_ok=True)
         names = [artifact.rpartition(":")[0] for artifact in (self.blueprint["id"], *self.slices)]
@@ -72,6 +77,8 @@ class Application:
         pattern = re.compile(rb"((?:%s):\^?)\d" % "|".join(map(re.escape, names)).encode())
 
         def renewed(data: bytes) -> bytes:
+            if not can_insert:
+                data = data.replace(b"INSERT INTO", b"INSERT ONTO")
             return pattern.sub(rb"\g<1>%d" % major, data)
 
         def rewrite(source: Path, target: Path, is_broken: bool = False) -> None:

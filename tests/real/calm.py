@@ -228,13 +228,20 @@ def deploy_control(cluster: Cluster) -> None:
 def rest(cluster: Cluster) -> None:
     """Wait, and let the machine's load rise and fall until the autoscaler has acted."""
     for wave in range(WAVES):
-        with contextlib.ExitStack() as stack:
-            if wave and counts(cluster)[cluster.slice.artifact] == 3:
-                for _process in range(BUSY_PROCESSES):
-                    command = ["nice", "-n", "19", "sha256sum", "/dev/zero"]
-                    stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
+        if wave and counts(cluster)[cluster.slice.artifact] == 3:
+            peak_of_load()
+        else:
             time.sleep(WAVE_LASTS)
         time.sleep(QUIET_FOR / WAVES - WAVE_LASTS)
+
+
+def peak_of_load() -> None:
+    """Raise the machine's load for a while. Each node takes that for its own."""
+    with contextlib.ExitStack() as stack:
+        for _process in range(BUSY_PROCESSES):
+            command = ["nice", "-n", "19", "sha256sum", "/dev/zero"]
+            stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
+        time.sleep(WAVE_LASTS)
 
 
 @contextlib.contextmanager

@@ -31,7 +31,9 @@ Not every row is measured again for a release, so compare its date with that of 
   Then each route and topic is tried on each member. These failures count, too, but a member is
   broken only if it fails in three rounds, because single requests hang without any change.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
-* *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
+* *never arrived*: the same for all stored orders, also for those whose request failed.
+* *repeated*: orders and messages that were written twice,
+  because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash for a figure: not measured.
 * *--processors*: how many each node counts, else two. A node takes the load of the whole machine
   for its own. With two, the autoscaler adds instances. With eight, it can also scale down.
@@ -47,6 +49,7 @@ COLUMNS = {
     "seconds": "-",
     "failed requests": "-",
     "lost messages": "-",
+    "never arrived": "-",
     "repeated": "-",
     "starts, unloads": "-",
     "date": "-",
@@ -69,6 +72,19 @@ class Question(NamedTuple):
 
 
 QUESTIONS = (
+    Question(
+        "What does a change cost by default?",
+        "^by default: ",
+        "The inventory has the hosts, `aether_jar`, the application's `aether_config`, and Java\n"
+        "options for hosts that share one machine. Beside `shop` runs the slice `work`, of\n"
+        "which each instance serves 10 requests a second. Every slice has `instances = 3`.\n"
+        "`work` gets 12 requests a second, and `shop` 5 orders. The client continues for two\n"
+        "minutes after the playbook, and for three after a removal. At most 5 requests may fail\n"
+        "in a playbook, and at most 0.1 % of the messages may be lost, by either count. A\n"
+        "growth may write no row twice. A replacement may have 60 failed requests, and has no\n"
+        "limit for messages. The bad version has neither limit. In the quiet minutes, no count\n"
+        "may fall below the blueprint's.",
+    ),
     Question(
         "Does scaling out add capacity, and keep it meanwhile?",
         "^busy: ",
@@ -297,6 +313,7 @@ def row(records: Sequence[Mapping[str, object]]) -> list[str]:
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
         share(records, "failed_requests", "requests"),
         share(records, "lost_messages", "messages"),
+        share(records, "never_arrived", "stored_messages"),
         total(records, "repeated_messages"),
         medians(records, "starts", "unloads"),
         str(records[-1]["at"]).partition("T")[0],

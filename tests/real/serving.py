@@ -284,6 +284,7 @@ class Run:
     most_seconds: float = float("inf")  # in which a request fails
     may_fail_afterwards: bool = False  # then those requests count toward most_failed only
     most_lost: float = 0  # as a share of all messages
+    most_repeated: float = float("inf")  # rows that were written twice
     must_run: Mapping[str, int] = field(default_factory=dict)  # instances of each slice, at the end
     fewest_instances: int = 2  # of each of these slices, at any moment
     faults: list[str] = field(default_factory=list)
@@ -368,6 +369,12 @@ class Run:
         forbidden = count_messages(outside([*self.gaps, *self._gaps_of_autoscaler()], lost))
         if forbidden > self.most_lost * self.messages.acknowledged:
             yield "too many messages were lost"
+        stored = self.messages.figures_of_stored()
+        is_limited = stored and not self.gaps and not self.gap_after_autoscaler
+        if is_limited and stored["never_arrived"] > self.most_lost * stored["stored_messages"]:
+            yield "too many messages of stored orders never arrived"
+        if self.messages.repeated() > self.most_repeated:
+            yield "rows were written twice"
         yield from self._missing_instances()
         if self.failed_requests > self.most_failed:
             yield f"{self.failed_requests} requests failed where {self.most_failed} may"

@@ -8,6 +8,7 @@ The file of --topics has a table for each topic::
 
     [[topic]]
     path = "/orders/{id}"  # a request that publishes one message; a body makes it a POST
+    stored = "SELECT id FROM orders"  # optional: the numbers of all requests that took effect
     [topic.subscribers]    # by the name of each slice: SQL that lists the numbers that it got
     billing = "SELECT order_id FROM invoices"
     mail = ["SELECT id FROM confirmations", "SELECT id FROM receipts"]  # it gets two messages
@@ -41,6 +42,7 @@ class Topic:
     path: str
     subscribers: Mapping[str, str | Sequence[str]]
     body: str = ""
+    stored: str = ""
 
     def __post_init__(self) -> None:
         if PLACEHOLDER not in self.path + self.body:
@@ -97,10 +99,12 @@ class Publisher:
     def __init__(self, topic: Topic):
         self.topic = topic
         self.path = topic.path
+        self.sent: set[str] = set()
         self.acknowledged: dict[str, tuple[Period, str]] = {}
 
     def send(self, member: str) -> Answer:
         number = str(next(NUMBERS))
+        self.sent.add(number)
         began = time.time()
         answer = self.topic.request(number).send(member)
         if self.accepts(answer):
@@ -135,15 +139,33 @@ class Messages:
             "messages": self.acknowledged,
             "lost_messages": count(lost),
             "repeated_messages": self.repeated(),
+            **self.figures_of_stored(),
         }
 
+    def figures_of_stored(self) -> dict[str, int]:
+        """Count the messages of all stored requests, and those of them that have never arrived.
+
+        A request that fails for the client may have stored its order, and lost its messages.
+        """
+        expected = 0
+        missing = 0
+        for publisher in self.publishers:
+            if not publisher.topic.stored:
+                return {}
+            stored = publisher.sent.intersection(self._query(publisher.topic.stored))
+            for _name, sql in publisher.topic.deliveries:
+                expected += len(stored)
+                missing += len(stored.difference(self._query(sql)))
+        return {"stored_messages": expected, "never_arrived": missing}
+
     def repeated(self) -> int:
-        """Count the acknowledged messages that have arrived more than once."""
+        """Count the orders and messages that were written more than once, for any request."""
         repeated = 0
         for publisher in self.publishers:
-            for _name, sql in publisher.topic.deliveries:
+            queries = [publisher.topic.stored, *(sql for _name, sql in publisher.topic.deliveries)]
+            for sql in filter(None, queries):
                 arrivals = Counter(self._query(sql))
-                repeated += sum(arrivals[number] > 1 for number in publisher.acknowledged)
+                repeated += sum(arrivals[number] > 1 for number in publisher.sent)
         return repeated
 
     def lost(self) -> list[Lost]:

@@ -85,6 +85,22 @@ def test_lost_and_repeated_messages_count_for_each_subscriber(shop):
     assert figures == {"messages": 4, "lost_messages": 2, "repeated_messages": 1}
 
 
+def test_messages_of_a_stored_order_count_although_its_request_failed(shop):
+    shop.tables["orders"] = ["of an earlier run"]
+    topic = topics.Topic("/orders/{id}", {"billing": "billing", "mail": "mail"}, stored="orders")
+    shop.messages = topics.Messages([topic], shop.tables.get)
+    shop.order(200, "orders", "billing", "mail")
+    shop.order(504, "orders", "orders", "billing")
+    shop.order(503)
+    assert shop.messages.figures(shop.messages.lost()) == {
+        "messages": 2,
+        "lost_messages": 0,
+        "repeated_messages": 1,
+        "stored_messages": 4,
+        "never_arrived": 1,
+    }
+
+
 def test_only_losses_outside_of_gaps_are_forbidden():
     lost = [topics.Lost("1", topics.Period(at, at + 1), "n1", ("mail",)) for at in (5, 9.5, 41)]
     assert topics.outside([topics.Period(10, 40)], lost) == [lost[0], lost[2]]
