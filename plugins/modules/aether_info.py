@@ -287,6 +287,12 @@ unsettled:
   returned: always
   type: list
   elements: str
+unfinished_deployments:
+  description: A sentence for each deployment that is still running, or was interrupted.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.15.0
 has_minimum:
   description: Whether the members run at least the minimum of each slice, which is C(minAvailable) of its blueprint.
   returned: always

@@ -103,6 +103,7 @@ REMEDIES = {
     "application_fails": BY_HAND,
     "moving": BY_HAND,
     "downgraded": DEPLOY,
+    "unfinished_deploy": DEPLOY,
     "lowered": Remedy(SITE),
     "fewer_instances": Remedy(SITE),
     "unheld_count": Remedy(SITE),

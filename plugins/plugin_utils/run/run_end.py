@@ -59,7 +59,7 @@ class RunEnd:
 
     # Once the status is read
     repairs_routes: bool
-    msg: str  # about a lost state or lost routes, with its code. Then the run fails
+    msg: str  # about what is lost or unfinished, with its code. Then the run fails
     has_enough_instances: bool
     unsettled: Sequence[str]
     repairs: Sequence[str]
@@ -115,7 +115,7 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
 
 
 def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:
-    """Say what the cluster has lost. Empty if that does not fail the run."""
+    """Say what is lost or unfinished. Empty if that does not fail the run."""
     lines = []
     if lost.fail_the_run:
         lines = [
@@ -129,6 +129,8 @@ def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:
             *(f"- {sentence}" for sentence in (*lost_routes, *repairs(run))),
             with_code(ASK_STATUS, "lost_routes"),
         ]
+    elif not run.is_planned and (unfinished := run.own.status.get("unfinished_deployments")):
+        lines = [with_code("\n".join(unfinished), "unfinished_deploy")]
     return "\n".join(lines)
 
 

@@ -32,6 +32,7 @@ from ...saving.blueprint_files import (
 from ..session import Session
 from ..via_leader import ask, write_through
 
+RECORD = "aether-former."  # how the name of each record begins
 UNJUDGED_FOR = 86400  # seconds
 LONGEST = 300  # characters of an outcome
 
@@ -136,6 +137,23 @@ def write_note(session: Session, key: str, value: str, why: str) -> None:
         write_through(session, request, why, is_there)
 
 
+def unfinished_deployments(session: Session) -> list[str]:
+    """Name the versions whose deployment has begun, and has neither succeeded nor been undone."""
+    notes = session.ask_witness(session.dialect.overrides) or {}
+    records = [_record_in(text) for key, text in notes.items() if key.startswith(RECORD)]
+    return sorted(
+        str(record.get("wanted", "an application")) for record in records if "text" in record
+    )
+
+
+def _record_in(note: str | None) -> Data:
+    with suppress(ValueError):
+        data = json.loads(note or "{}")
+        if isinstance(data, dict):
+            return data
+    return {}
+
+
 class Record:
     """What the cluster notes about the releases of an application.
 
@@ -148,15 +166,13 @@ class Record:
         """``name``: of the blueprint, in any version."""
         self.session = session
         # The API hides the values of overrides with certain words in their names.
-        self.key = "aether-former.%s" % hashlib.sha256(base(name).encode()).hexdigest()[:16]
+        self.key = RECORD + hashlib.sha256(base(name).encode()).hexdigest()[:16]
         self.data: Data = {}
 
     @classmethod
     def read(cls, session: Session, name: str) -> Record:
         record = cls(session, name)
-        with suppress(ValueError):
-            data = json.loads(ask(session, session.dialect.overrides).get(record.key) or "{}")
-            record.data = data if isinstance(data, dict) else {}
+        record.data = _record_in(ask(session, session.dialect.overrides).get(record.key))
         if outcome := record.data.get("outcome"):  # until 0.14.0, it had the whole check_path
             record.data["outcome"] = without_queries(str(outcome))
         return record

@@ -34,7 +34,7 @@ from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
 from ..applications.count_plan import RULE_SPEC, count_members, plan_counts, rule_of
-from ..applications.released import read_held_slices
+from ..applications.released import read_held_slices, unfinished_deployments
 from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
 from ..members.hung_nodes import with_causes
@@ -64,6 +64,11 @@ from .tls_change import with_tls_change
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
+)
+UNFINISHED = (
+    "The deployment of %s has not finished, so the new version is unchecked, and two versions may"
+    " serve. Unless deploy is still running, run the same deploy command again. It finishes the"
+    " deployment, or rolls a bad version back."
 )
 KEEPERS_CONFIRM = 6.0  # seconds
 DEFAULT = ["members", "lifecycle", "slices"]
@@ -265,7 +270,9 @@ def _result(
     to_fix = with_ends_of_drains(to_fix, hosts, params["command"])
     to_fix += _small_heap(session, look) if params["compare"] else []
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
-    to_fix += application.findings()  # last, because each other finding may be its cause
+    unfinished = [UNFINISHED % version for version in unfinished_deployments(session)]
+    # Last, because each other finding may be the cause of failed requests.
+    to_fix += [ToFix("unfinished_deploy", text) for text in unfinished] or application.findings()
     to_fix = with_peer_lists(with_identities(to_fix, look, hosts), look, hosts)
     to_fix = sorted(without_effects(to_fix), key=lambda entry: entry.code != "not_in_inventory")
     to_fix = with_lost_states(with_tls_change(to_fix, look, hosts), look, hosts)
@@ -304,6 +311,7 @@ def _result(
         lists=look.lists,
         settled=document["settled"],
         unsettled=unsettled(look),
+        unfinished_deployments=unfinished,
         routes={**routing.as_data(), "extra_instances": sorted(extras)},
         has_minimum=document["settled"]
         or has_shown_minimum(look, look.layout.targets, read_held_slices(session)),

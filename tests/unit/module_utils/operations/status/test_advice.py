@@ -690,6 +690,17 @@ def previous_version_scaled(april):
     april.file.write_text(blueprint("shop", "1.1.0", cart=3))
 
 
+@case("unfinished_deploy")
+@case("unfinished_deploy", standby=True)
+def killed_deployment(april):
+    april.put_jar(artifact("cart", "1.1.0"))
+    april.file.write_text(blueprint("shop", "1.1.0", cart=2))
+    with pytest.MonkeyPatch.context() as patch, pytest.raises(SystemExit):
+        patch.setattr(deploy.Deployer, "judge", lambda *_: sys.exit())
+        april.deploy("FILE", allow_standby="true")
+    yield
+
+
 @case("lowered")
 def interrupted_drain(april):
     april.cluster.scale("cart", 3)
