@@ -298,7 +298,8 @@ deploy:
     default: []
     description: >-
       Codes of refusals that you want treated as warnings, such as V(no_section). A refusal names
-      this variable if it can be overridden.
+      this variable if it can be overridden. With V(baseline), you state that the table
+      C(aether_schema_history) has a row for each migration that was applied.
   aether_allow_standby:
     type: bool
     default: false
@@ -421,13 +422,14 @@ migrations:
   aether_migration_baseline:
     type: str
     description: >-
-      Mark the migrations of this database as done, up to O(aether_migration_version), without
-      running them. Use this to end a migration that hangs.
+      Set the cluster's record of this database to O(aether_migration_version), and mark it as
+      completed. The database is not changed, so this needs O(aether_deploy_allow=baseline). It is
+      refused on 1.0.0-rc4.
   aether_migration_version:
     type: int
     description: >-
-      The version up to which O(aether_migration_baseline) marks migrations as done. The default is
-      the version that the cluster shows.
+      The version for O(aether_migration_baseline). Give the highest one in the table
+      C(aether_schema_history). The default is the version that the cluster shows.
 uninstall:
   aether_remove_states:
     type: bool

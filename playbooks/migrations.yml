@@ -5,8 +5,8 @@
 # Show the versions of the databases, and why a migration has failed. Repairs one with
 #   -e aether_migration_retry=database
 #      runs a failed migration again
-#   -e aether_migration_baseline=database -e aether_migration_version=2
-#      counts the database as version 2, which also ends a migration that hangs
+#   -e aether_migration_baseline=database -e aether_migration_version=2 -e aether_deploy_allow=baseline
+#      counts the database as version 2; you state that its table aether_schema_history has these rows
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
@@ -36,6 +36,7 @@
         retry: "{{ lookup('pragmatica.aether._variable', 'aether_migration_retry') }}"
         baseline: "{{ lookup('pragmatica.aether._variable', 'aether_migration_baseline') }}"
         timeout: "{{ lookup('pragmatica.aether._variable', 'aether_migration_timeout') }}"
+        allow: "{{ lookup('pragmatica.aether._variable', 'aether_deploy_allow') }}"
       run_once: true
       register: aether__migrations
 

@@ -11,7 +11,8 @@ version_added: 0.4.0
 description:
   - Returns the deployed applications, and the migration version of each of their databases. The
     task changes nothing unless you give O(retry) or O(baseline).
-  - Use O(retry) to run a failed migration again. Use O(baseline) to end a migration that hangs.
+  - Use O(retry) to run a failed migration again. If a migration hangs, cancel its statement in the
+    database, and then use O(retry).
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 options:
@@ -22,16 +23,26 @@ options:
     type: str
   baseline:
     description:
-      - Mark the migrations of this database as done, up to O(version), without running them. The
-        database itself is not changed.
-      - Use this to end a migration that hangs. As long as it hangs, no slice can start.
+      - Set the cluster's record of this database to O(version), and mark it as completed. Use this
+        if the cluster waits for a migration although the database runs no statement of it.
+      - The database is not changed. Aether later runs each migration that has no row in the table
+        C(aether_schema_history), even if you have applied it by hand. So this needs O(allow).
+      - It is refused on 1.0.0-rc4.
     type: str
   version:
     description:
-      - The version up to which O(baseline) marks migrations as done. The default is the version
-        that the cluster shows, so that this migration is skipped.
-      - If you give the version before that one, the next deployment runs the migration again.
+      - The version for O(baseline). Give the highest one in the table C(aether_schema_history). The
+        default is the version that the cluster shows.
     type: int
+  allow:
+    description:
+      - With V(baseline) in this list, you state that the table C(aether_schema_history) has a row
+        for each migration up to O(version), and for each that was applied by hand.
+      - Other codes of M(pragmatica.aether.aether_deploy) have no effect here.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.15.0
   timeout:
     description: Seconds that the migration may take.
     type: float

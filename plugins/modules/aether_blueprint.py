@@ -115,7 +115,7 @@ options:
     elements: str
     choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
               no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
-              scheduled_task, values]
+              scheduled_task, values, baseline]
     default: []
     version_added: 0.8.0
   allow_lost_routes:

@@ -135,12 +135,14 @@ options:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
         the application, and may be wrong for your build of Aether.
       - V(no_routes) and V(scheduled_task) were added in version 0.8.0.
+      - V(baseline) states that the table C(aether_schema_history) has a row for each migration
+        that a baseline has marked as done. It was added in version 0.15.0.
     type: list
     version_added: 0.6.0
     elements: str
     choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
               no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
-              scheduled_task, values]
+              scheduled_task, values, baseline]
     default: []
 attributes:
   diff_mode:

@@ -552,8 +552,8 @@ def test_fewer_than_three_instances(deviates, status):
     assert post(world, "/blueprints", BLUEPRINT + "minAvailable = 1").status == status
 
 
-@pytest.mark.parametrize("bad, toml", [("V002", DATABASE), ("", "")])
-def test_a_failed_migration_holds_the_slices_until_a_baseline(bad, toml):
+@pytest.mark.parametrize("bad, toml", [("V001", DATABASE), ("V002", DATABASE), ("", "")])
+def test_a_failed_migration_holds_the_slices_and_only_an_empty_history_has_a_baseline(bad, toml):
     world = World(artifacts=CART, bad_migration=bad)
     world.form(toml=toml)
     files = {
@@ -567,7 +567,10 @@ def test_a_failed_migration_holds_the_slices_until_a_baseline(bad, toml):
     world.advance(10)
     (schema,) = world.get("n2", "/schema/status")["datasources"]
     assert (schema["status"], schema["heldSlices"]) == ("FAILED", ["org.example:cart"])
-    assert post(world, "/schema/baseline/database?version=2").status == 200
+    baseline = post(world, "/schema/baseline/database?version=2")
+    assert baseline.status == (409 if bad == "V002" else 200)
+    if bad == "V002":
+        return
     assert world.get("n2", "/blueprints/status/" + SHOP)["overallStatus"] == "DEPLOYED"
     assert post(world, "/schema/retry/database").status == 409
 

@@ -22,7 +22,7 @@ from local_hosts import LocalHosts
 from simnode.testing import free_ports
 from support.clusters.routed import artifact, blueprint
 from support.files.python_tools import ROOT
-from support.files.slice_jars import slice_jar
+from support.files.slice_jars import blueprint_jar, slice_jar
 from support.files.stored_states import STORED
 from support.plays.gate_checks import OTHER_HEAP, active_instances
 from support.plays.overrides import OVERRIDES, trials
@@ -162,6 +162,15 @@ def missing_section(hosts):
     return application(hosts, manifest={"resources": [("SqlConnector", "database.stock")]}, cart=2)
 
 
+def migrated_database(hosts):
+    jar = blueprint_jar(hosts.folder / "shop.jar", blueprint("shop", cart=2), "V002__a.sql")
+    path = "/repository/org/example/shop/1.0.0/shop-1.0.0.jar"
+    hosts.cluster.request("PUT", "n1", path, jar.read_bytes())
+    hosts.cluster.post("n1", "/api/blueprint/deploy", {"artifact": artifact("shop")})
+    hosts.cluster.wait_for_quiet()
+    return {"aether_migration_baseline": "database", "aether_migration_version": 1}
+
+
 def standby(hosts):
     for name in hosts.cluster.ids:
         hosts[name].write("/opt/aether/standby.json", '{"phase": "standby", "other": "green"}')
@@ -269,6 +278,7 @@ REFUSALS = [
     Refusal("aether_allow_unplaceable", "scale_slices", "unplaceable", too_many_instances),
     Refusal("aether_confirm_dead", "replace_node", "not_fenced", new_host),
     Refusal("aether_deploy_allow", "deploy", "no_section", missing_section),
+    Refusal("aether_deploy_allow", "migrations", "baseline", migrated_database),
     Refusal("aether_drain_allow", "rolling_restart", "only_instance", drain_of(1)),
     Refusal("aether_make_room", "rolling_restart", "no_room", drain_of(3)),
     Refusal("aether_preflight_accept", "preflight", "size", nothing, size=1, has_cluster=False),

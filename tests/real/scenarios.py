@@ -41,6 +41,7 @@ from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
 from jump_host import behind_a_jump_host
+from migrations import hanging_migration
 from random_plays import random_plays
 from release import release
 from upgrade import upgrade
@@ -329,6 +330,7 @@ SCENARIOS = {
         scale,
         bad_version,
         release,
+        hanging_migration,
         save_and_restore,
         full_restart,
         restart_refused,

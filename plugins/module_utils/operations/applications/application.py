@@ -11,7 +11,14 @@ from textwrap import wrap
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options
-from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED, if_it_hangs
+from ...cluster.migrations import (
+    COMPLETED,
+    FAILED,
+    SEE_MANUAL,
+    UNFINISHED,
+    if_it_hangs,
+    unproven_baseline,
+)
 from ...cluster.report import WIDTH, columns
 from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
@@ -19,7 +26,11 @@ from ..via_leader import ask, bad_input, key_refusals, nobody_answers, refused, 
 from .migrate import UNKNOWN, wait_for, why_failed
 from .released import Record, read_documents
 
-ARGUMENT_SPEC = options(retry=str, baseline=str, version=int, timeout=600.0)
+ARGUMENT_SPEC = options(retry=str, baseline=str, version=int, timeout=600.0, allow=[])
+NO_BASELINE = (
+    "rejects a baseline while a migration runs, and once any has run. To repair a migration,"
+    f" {SEE_MANUAL}."
+)
 
 
 def run(params: Options, session: Session) -> Data:
@@ -90,16 +101,21 @@ def _repair(name: str, params: Options, session: Session) -> str:
     """Returns what was done, as a sentence."""
     told, found = ask(session, session.dialect.schemas), key_refusals("OPERATOR", session)
     known = told.get(name, UNKNOWN)
+    version = known.version if params["version"] is None else params["version"]
+    is_done = known.status == COMPLETED and (params["retry"] or version == known.version)
     if name not in told:
         text = "The cluster knows no migration of %s. It knows those of: %s."
         found.append(Finding("no_migration", text % (name, ", ".join(sorted(told)) or "none")))
     elif params["retry"] and known.status in UNFINISHED:
         text = "The migration %s of %s is not over, and only one that has failed can run again. %s"
         found.append(Finding("migrating", text % (known.last, name, if_it_hangs(name))))
+    elif params["baseline"] and not is_done:
+        session.require(session.dialect.CAN_BASELINE, NO_BASELINE)
+        if "baseline" not in params["allow"]:
+            found.append(unproven_baseline(name, version))
     if found:
         raise refused(found)
-    version = known.version if params["version"] is None else params["version"]
-    if known.status == COMPLETED and (params["retry"] or version == known.version):
+    if is_done:
         return "%s has the version %d already." % (name, known.version)
     request, why = (
         session.dialect.baseline(name, version),
@@ -113,4 +129,6 @@ def _repair(name: str, params: Options, session: Session) -> str:
     if session.check_mode:
         return "In check mode nothing was sent: %s." % why
     wait_for(session, [name], params["timeout"])
+    if params["baseline"] and known.status in UNFINISHED:
+        return f"{why}. Run rolling_restart now: until then the leader starts no other migration."
     return "%s." % why

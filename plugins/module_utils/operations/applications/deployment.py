@@ -18,7 +18,7 @@ from ...basics.findings import Finding
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document
 from ...cluster.count_rule import unheld_subscribers
-from ...cluster.migrations import Schema, pending, still_migrating
+from ...cluster.migrations import Schema, earlier_baselines, pending, still_migrating
 from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
@@ -33,6 +33,7 @@ from .messages import refused
 from .planning import as_successor, first_look, plan_blueprint
 from .predictions import predict, refusals_and_warnings
 from .released import read_documents
+from .sent_migrations import read_sent
 
 
 @dataclass(frozen=True)
@@ -89,7 +90,9 @@ def _plan(params: Options, session: Session) -> Deployment:
     manifests = {manifest.artifact: manifest for manifest in jar_plan.manifests}
     settings = _read_settings(session)
     schemas = ask(session, session.dialect.schemas)
-    migrations = pending(build.jar.migrations if build.jar else {}, schemas)
+    files = build.jar.migrations if build.jar else {}
+    sent = read_sent(session, files)
+    migrations = pending(files, schemas, sent)
     called = {a: d.id for d in plan.documents if d.id != plan.id for a in d.dependencies}
     needs = Needs(build.blueprint.id, jar_plan.manifests, migrations, settings, called, plan.gone)
     predicted, differences = predict(plan, jars, manifests, params["has_clients"])
@@ -100,6 +103,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         *jar_plan.findings,
         *session.slice_rules.unmet_needs(needs, jars),
         *_unfinished_migrations(schemas, plan.id, migrations),
+        *earlier_baselines(files if migrations else (), schemas, sent),
         *predicted,
     ]
     if jar_plan.copies or migrations or plan.changes:

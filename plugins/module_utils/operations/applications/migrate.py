@@ -23,6 +23,7 @@ from ..via_leader import ask, write_through
 from .deployment import Deployment
 from .released import Former, renamed
 from .rollback import restore, scaling_steps
+from .sent_migrations import note_sent
 
 # Seconds for which a migration must be failed: the product tries some again.
 FAILED_FOR = 3.0
@@ -44,8 +45,9 @@ def migrate_databases(
     running = session.slices.pin_counts(current.blueprint or deployment.blueprint, current.scaled)
     try:
         _start(session, deployment, deployment.source, running.text)
+        note_sent(session, deployment.source.migrations)
         if not session.check_mode:
-            wait_for(session, sorted(deployment.migrations), timeout)
+            wait_for(session, sorted(deployment.source.migrations), timeout)
     except AetherError:
         if current.blueprint is None:
             session.slices.delete(running.id, Policy())
@@ -57,15 +59,15 @@ def migrate_databases(
 
 def _start(session: Session, deployment: Deployment, jar: BlueprintJar, running: str) -> None:
     """``running``: the text of the blueprint that the migrations come with."""
-    wanted = deployment.migrations
-    names = sorted(wanted)
+    names = sorted(deployment.migrations)
     carrier = renamed(deployment.name, "-migrations")
     content = with_entry(jar.path, BLUEPRINT, jar.text, running)
     deployment.jars.store(f"{carrier}:blueprint", content)
+    before = ask(session, session.dialect.schemas)
 
     def took_effect() -> bool:
         told = ask(session, session.dialect.schemas)
-        return all(told.get(name, UNKNOWN).last == wanted[name][-1] for name in names)
+        return all(told.get(name) != before.get(name) for name in names)
 
     why = "migrate %s" % ", ".join(names)
     write_through(session, session.dialect.deploy(carrier), why, took_effect)
@@ -94,7 +96,7 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
         text = "after %.0f s, %s" % (waited.seconds, waited.last)
         told = ask(session, session.dialect.schemas)
         unfinished = [name for name in sections if told.get(name, UNKNOWN).status != COMPLETED]
-        advice = " ".join([*map(if_it_hangs, unfinished[:1]), "Then deploy again."])
+        advice = " ".join([*map(if_it_hangs, unfinished[:1]), "Once it has run, deploy again."])
         raise AetherError("not_migrated", not_migrated % (text, advice))
 
 

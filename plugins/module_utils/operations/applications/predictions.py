@@ -28,7 +28,7 @@ from .jars import Jars
 PREDICTIONS = (
     *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
     *("no_factory", "no_jar", "no_routes", "no_section", "no_subscriber", "open_route"),
-    *("scheduled_task", "values"),
+    *("scheduled_task", "values", "baseline"),
 )
 ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)}
 

@@ -17,6 +17,7 @@ import re
 import zipfile
 from typing import Any, NamedTuple
 
+from . import database
 from .calls import Calls
 from .http import Request, Response
 
@@ -25,7 +26,6 @@ BLUEPRINT = "META-INF/blueprint.toml"
 ROUTE = re.compile(r"^route\.(\d+)\.(method|path|security)=(.*)$", re.M)
 PUBLISHED = re.compile(r"^publish\.topic\.(\d+)\.(config)=(.*)$", re.M)
 SUBSCRIBED = re.compile(r"^topic\.subscription\.(\d+)\.(config|method)=(.*)$", re.M)
-MIGRATION = re.compile(r"schema/(?:([^/]+)/)?(V(\d+)__[^/]+\.sql)")
 PARAMETER = re.compile(r"\{[^}]*\}")
 RANGE = re.compile(r":[~^<>=]+")
 HOLDING = ("PENDING", "MIGRATING")  # slices do not become active meanwhile
@@ -121,7 +121,7 @@ class Application:
         return any(s["status"] in HOLDING for _, s in self.node.store.items("schema/"))
 
     def blueprint_of(self, artifact: str) -> tuple[str | None, dict[str, Any]]:
-        """(blueprint, database -> its entry in the state) of an uploaded JAR. Raises KeyError."""
+        """(blueprint, entries for the state) of an uploaded JAR. Raises KeyError."""
         found: dict[str, Any] = {}
         content = self.node.repository.blueprint_jar(artifact)
         if not zipfile.is_zipfile(content):
@@ -129,22 +129,25 @@ class Application:
         with zipfile.ZipFile(content) as jar:
             if BLUEPRINT not in jar.namelist():
                 return None, found
-            for name in sorted(jar.namelist()):
-                match = MIGRATION.fullmatch(name)
-                if match:
-                    section = "database.%s" % match[1] if match[1] else "database"
-                    last = {"currentVersion": int(match[3]), "lastMigration": match[2]}
-                    found["schema/" + section] = dict(last, status="MIGRATING")
-            return jar.read(BLUEPRINT).decode(), found
+            entries = {name: jar.read(name) for name in jar.namelist()}
+        for section, scripts in database.scripts_in(entries).items():
+            before = self.node.store.get("database/" + section, database.EMPTY)
+            found["database/" + section] = dict(before, scripts=scripts)
+            found["schema/" + section] = database.record_of(scripts)
+        return entries[BLUEPRINT].decode(), found
 
     async def migrate(self, entries: dict[str, Any], write: Any) -> None:
         if self.node.switches.stuck_migration:
             return
         await asyncio.sleep(self.node.t(MIGRATES_FOR))
-        bad = self.node.switches.bad_migration
+        while self.node.switches.locked_table:
+            await asyncio.sleep(self.node.t(MIGRATES_FOR))
         for key, entry in entries.items():
-            failed = bad and bad in entry["lastMigration"]
-            await write({key: dict(entry, status="FAILED" if failed else "COMPLETED")})
+            kind, _, section = key.partition("/")
+            if kind == "schema":
+                before = self.node.store.get("database/" + section)
+                status, after = database.migrated(before, self.node.switches.bad_migration)
+                await write({key: dict(entry, status=status), "database/" + section: after})
 
     def _manifest(self, artifact: str, folder: str = "META-INF/slice/") -> str:
         try:

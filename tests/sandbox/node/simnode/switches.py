@@ -75,6 +75,7 @@ class Switches:
     slice_delay: float = 0.0  # added to the time an instance takes to become active
     app_errors: str = ""  # artifacts that contain this text answer every request with 500, and are healthy to the product
     bad_migration: str = ""  # migrations with this text in their name fail
+    locked_table: bool = False  # migrations wait meanwhile
     stuck_migration: bool = False  # migrations never end, as after a restart of members
     artifacts: str = "org.example"  # artifacts whose group begins so are in the local repository
     missing_artifact: str = ""  # but those that contain this text are not

@@ -11,7 +11,7 @@ import tomllib
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
-from simnode.application import MIGRATION
+from simnode import database
 from simnode.http import Request
 
 from . import preflight, repository, slices, targets
@@ -40,15 +40,13 @@ def deploy(node: Node, request: Request) -> Table:
     identity, entries = _parsed(node, found["META-INF/blueprint.toml"])
     answer = _publish(node, identity, entries)
     schemas = dict(node.state.schemas)
-    for match in filter(None, map(MIGRATION.fullmatch, sorted(found))):
-        schemas["database.%s" % match[1] if match[1] else "database"] = {
-            "currentVersion": int(match[3]),
-            "lastMigration": match[2],
-            "status": "MIGRATING",
-            "owningBlueprint": identity,
-            "since": node.now,
-        }
-    node.write(schemas=schemas)
+    databases = dict(node.state.databases)
+    entries = {name: text.encode() for name, text in found.items()}
+    for section, scripts in database.scripts_in(entries).items():
+        databases[section] = dict(databases.get(section, database.EMPTY), scripts=scripts)
+        record = database.record_of(scripts)
+        schemas[section] = dict(record, owningBlueprint=identity, since=node.now)
+    node.write(schemas=schemas, databases=databases)
     is_active = answer["activeInstances"] >= answer["targetInstances"]
     status = "degraded" if answer["failedInstances"] else "deployed" if is_active else "pending"
     return dict(answer, status=status)
@@ -147,6 +145,10 @@ def retry(node: Node, request: Request, name: str) -> Table:
 
 def baseline(node: Node, request: Request, name: str) -> Table:
     version = number_in_query(request, "version", 1)
+    if _schema(node, name)["status"] == "MIGRATING":
+        raise Failure(409, "Schema migration lock held")
+    if node.state.databases[name]["history"]:
+        raise Failure(409, "Baseline conflict: versioned migrations are applied")
     last = "V%03d__baseline" % version
     _change_schema(node, name, status="COMPLETED", currentVersion=version, lastMigration=last)
     return {"success": True, "message": "Baselined %s at version %d" % (name, version)}

@@ -44,7 +44,7 @@ def _descriptions(content: bytes) -> dict[str, str]:
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as jar:
             names = [n for n in jar.namelist() if n.startswith(("META-INF/", "schema/"))]
-            wanted = ("META-INF/slice/", "META-INF/blueprint.toml", RESOURCES)
+            wanted = ("META-INF/slice/", "META-INF/blueprint.toml", RESOURCES, "schema/")
             return {n: jar.read(n).decode() if n.startswith(wanted) else "" for n in names}
     except (zipfile.BadZipFile, UnicodeDecodeError):
         return {}

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from simnode import database
 from simnode.application import HOLDING, Route
 
 from . import handlers, preflight, repository, seats
@@ -143,10 +144,13 @@ def _migrate(node: Node) -> None:
     for name, schema in node.state.schemas.items():
         is_running = schema["status"] == "MIGRATING" and not node.switches.stuck_migration
         if is_running and node.is_due(schema["since"] + MIGRATION):
-            bad = node.switches.bad_migration
-            is_bad = bad and bad in schema["lastMigration"]
-            status = "FAILED" if is_bad or not preflight.has_section(node, name) else "COMPLETED"
-            node.write(schemas={**node.state.schemas, name: dict(schema, status=status)})
+            status, after = "FAILED", node.state.databases[name]
+            if preflight.has_section(node, name):
+                status, after = database.migrated(after, node.switches.bad_migration)
+            node.write(
+                schemas={**node.state.schemas, name: dict(schema, status=status)},
+                databases={**node.state.databases, name: after},
+            )
 
 
 def having(node: Node, artifact: str, state: str) -> list[str]:

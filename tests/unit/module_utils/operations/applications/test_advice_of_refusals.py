@@ -238,16 +238,21 @@ def test_a_failed_migration_runs_again(user):
 
 
 @pytest.mark.parametrize("refused", ["timeout", "next_deployment", "retry"])
-def test_a_migration_that_hangs_is_marked_as_done(user, refused):
-    user.switch(stuck_migration=True)
+def test_a_migration_that_hangs_is_cancelled_and_runs_once(user, refused):
+    user.switch(locked_table=True)
     options = user.with_migration("1.1.0", "V001__a.sql")
     message = user.refusal(deploy, **options)
     if refused == "next_deployment":
         message = user.refusal(deploy, **options).partition("(aether_deploy_allow")[0]
     elif refused == "retry":
         message = user.refusal(application, retry="database")
+    assert "pg_cancel_backend" in message and "baseline" not in message
+    user.switch(bad_migration="V001", locked_table=False)  # the statement is cancelled
+    user.cluster.wait(lambda: "FAILED" in str(user.cluster.get("n1", "/api/schema/status")), "it")
+    user.switch(bad_migration="")
     user.follow(message, application)
     assert "is deployed" in user.run(deploy, **options)["msg"]
+    assert user.cluster.nodes["n1"].store.get("database/database")["ran"] == ["V001__a.sql"]
 
 
 # --- save_state and restore_state

@@ -79,7 +79,8 @@ def test_migrations_are_tried_again_or_skipped(tmp_path):
         for node in cluster.ids:
             cluster.set(node, bad_migration="")
         assert asked(cluster, retry="database")["databases"][0]["status"] == "completed"
-        assert asked(cluster, baseline="database", version=0)["databases"][0]["version"] == 0
+        lowered = asked(cluster, baseline="database", version=0, allow=["baseline"])
+        assert lowered["databases"][0]["version"] == 0
         assert not asked(cluster, baseline="database", version=0)["changed"]
 
 
