@@ -35,3 +35,10 @@ plugin_routing:
     aether_support_info: *host
     aether_uninstall: *host
     _aether_standby: *host
+    # Without an action plugin, ansible-core 2.18 looks for one that is named like the part before
+    # the first underscore, and warns that the empty name is invalid.
+    _aether_disk: &normal
+      action_plugin: ansible.builtin.normal
+    _aether_edited_files: *normal
+    _aether_notes: *normal
+    _aether_packages: *normal
