@@ -173,7 +173,7 @@ class ActionModule(ActionBase):
                 )
         # These two have to end what they have begun.
         has_to_end = self._change in ("replace", "full_restart")
-        hours = first.get("aether_window") if has_to_end and changes else None
+        hours = first.get("aether_window") if has_to_end else None
         if hours and not window(hours).is_open():
             yield with_code(
                 "No changes were made: it is outside of aether_window (%s). Run the same command"

@@ -113,8 +113,7 @@ class Planner:
         if self.state:
             findings += self._unfit_target(self.state)
         hours = self.groups.option("aether_window")
-        is_dry_run = self.groups.inventory.variable("ansible_check_mode")
-        begins = stages.COMPARE in self.plan.stages and not is_dry_run
+        begins = stages.COMPARE in self.plan.stages
         if begins and hours and not window(hours).is_open():
             sentence = f"It is outside of aether_window ({hours})."
             findings.append(Finding("window", sentence, "aether_window=''"))

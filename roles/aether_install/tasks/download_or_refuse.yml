@@ -8,8 +8,9 @@
     apply:
       delegate_to: localhost
       run_once: true
+      check_mode: false  # a dry run has to judge the same file, and only fills the cache
       vars: {ansible_become: false}  # also if the inventory sets it
-  when: aether__jar_url | length > 0 and not ansible_check_mode
+  when: aether__jar_url | length > 0
 
 - name: Refuse a release that the collection cannot operate
   ansible.builtin.fail:

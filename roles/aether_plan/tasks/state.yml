@@ -10,7 +10,7 @@
       same command when the window is open, or resume now with -e aether_window=''. [window]
   run_once: true
   when:
-    - aether__plan.plan.save | default(false) and not ansible_check_mode
+    - aether__plan.plan.save | default(false)
     - not (hostvars | pragmatica.aether.results_of(inventory_hostname)).is_in_window
 
 - name: Look at the state, and for an interrupted restart

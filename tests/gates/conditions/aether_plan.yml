@@ -267,7 +267,6 @@ roles/aether_plan/tasks/state.yml:
       hostvars.n1.aether_window: '{{ ''02:00-03:00'' if now().hour > 12 else ''20:00-21:00'' }}'
     skips:
       - aether__plan.plan.save: null
-      - ansible_check_mode: true
       - hostvars.n1.aether_window: null
   Show the state:
     runs: {aether_change: add}

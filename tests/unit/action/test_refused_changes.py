@@ -26,7 +26,7 @@ def test_change_that_has_to_end_needs_an_open_window(change):
     assert refused["failed"]
     assert "No changes were made: it is outside of aether_window" in refused["msg"]
     assert "failed" not in checked(change, aether_window=OPEN)
-    assert "failed" not in checked(change, aether_window=CLOSED, check_mode=True)
+    assert checked(change, aether_window=CLOSED, check_mode=True)["msg"] == refused["msg"]
 
 
 def test_change_that_may_be_continued_needs_none():

@@ -32,7 +32,8 @@ class Missing(BaseHTTPRequestHandler):
         pass
 
 
-def test_password_in_url(tmp_path):
+@pytest.mark.parametrize("options", [[], ["--check"]])
+def test_password_in_url(tmp_path, options):
     server = HTTPServer(("127.0.0.1", 0), Missing)
     Thread(target=server.serve_forever, daemon=True).start()
     address = "127.0.0.1:%d" % server.server_address[1]
@@ -58,7 +59,7 @@ def test_password_in_url(tmp_path):
     )
     program = str(Path(sys.executable).with_name("ansible-playbook"))
     done = subprocess.run(
-        [program, "-i", str(tmp_path / "hosts.yml"), str(tmp_path / "play.yml")],
+        [program, "-i", str(tmp_path / "hosts.yml"), str(tmp_path / "play.yml"), *options],
         env=dict(os.environ, **settings),
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
