@@ -29,6 +29,8 @@ class Balancer:
     passed: bool  # whether that check got 200
     in_a_row: int  # checks with the same answer; 0 if none has come since the keeper's start
     state: str = ""  # UP or DOWN, if it reports what it thinks of the member
+    is_guessed: bool = False  # only its steady rate shows it, so it may be a monitoring probe
+    has_whole_weight: bool = False  # it reports that the member's weight is that of all in use
 
     @property
     def longest_silence(self) -> float:
@@ -71,6 +73,17 @@ def checking(records: Records) -> set[str]:
         for balancer in balancers.values()
         if balancer.is_checking
     }
+
+
+def serves_alone(records: Records, member: str, name: str) -> bool:
+    """Whether the weights of this balancer leave no other member in use.
+
+    HAProxy reports UP also for a server that is drained, or has the weight 0.
+    """
+    seen = {node: own[name] for node, own in records.items() if name in own}
+    own = seen.pop(member, None)
+    are_others_up = any(other.sends_traffic() for other in seen.values())
+    return own is not None and own.is_passing and own.has_whole_weight and are_others_up
 
 
 def are_all_out(records: Records) -> bool:

@@ -27,6 +27,8 @@ BALANCER_FORM = {
     "passed": bool,
     "in_a_row": int,
     "state": str,
+    "is_guessed": (bool,),
+    "has_whole_weight": (bool,),
 }
 
 
@@ -54,7 +56,9 @@ def ask_for_balancers(members: Sequence[Endpoint], port: int) -> Records:
 
 
 def _balancer_from(entry: Mapping[str, Any]) -> Balancer:
-    return Balancer(**{name: entry[name] for name in BALANCER_FORM})
+    """A keeper of 0.14.0 does not tell which of its callers are certain to be load balancers."""
+    told = {name: entry[name] for name in BALANCER_FORM if entry.get(name) is not None}
+    return Balancer(**{"is_guessed": not entry["state"], **told})
 
 
 def _read(members: Sequence[Endpoint], port: int, path: str) -> dict[str, Any]:

@@ -15,7 +15,8 @@ from urllib.parse import quote
 from ...basics.errors import AetherError, Data, Options
 from ...basics.files import read_json
 from ...basics.options import options, required
-from ...cluster.balancers import Balancer, Records, are_all_out, expected_on
+from ...basics.waiting import wait_for
+from ...cluster.balancers import Balancer, Records, are_all_out, expected_on, serves_alone
 from ...cluster.member_step import Graceful
 from ...saving import stored
 from ..session import Session
@@ -61,6 +62,15 @@ def last_in_balancer(
     )
 
 
+def last_by_weight(member: str, balancer: str) -> str:
+    """Say why no member may stop while the balancer uses only one."""
+    return (
+        f"{member} is not changed: the weights of {balancer} show that it uses only one server. The"
+        " others are drained, have the weight 0, or are backups. Put another one into use there."
+        f" {OVERRIDE}"
+    )
+
+
 @dataclass(frozen=True)
 class Departure:
     """What was known when the member's health check began to fail."""
@@ -90,16 +100,30 @@ class PlaceInBalancer:
         Raises AetherError (``last_in_balancer``) if it has only this member left.
         """
         others = dict(self._health_checks.read())
-        names = [name for name, own in others.pop(self._member, {}).items() if own.is_passing]
-        for name in names:
+        for name, own in others.pop(self._member, {}).items():
+            if not own.is_passing:
+                continue
             known = {member: each[name] for member, each in others.items() if name in each}
             passing = {member: [seen] for member, seen in known.items() if seen.is_passing}
             if passing:
                 self._require_traffic(passing, f"{self._member} is not changed.")
+                self._require_other_weight(own)
+            elif own.is_guessed:
+                continue
             elif known or self._has_only_keeper():  # else it is meant for this member alone
                 lacking = sorted(others.keys() - known.keys())
                 message = last_in_balancer(self._member, name, self._settings.keeper_port, lacking)
                 raise AetherError("last_in_balancer", message, node=self._member)
+
+    def _require_other_weight(self, balancer: Balancer) -> None:
+        """A member that has just returned counts in the weights only with the next check."""
+
+        def is_shared() -> bool:
+            return not serves_alone(self._health_checks.read(), self._member, balancer.name)
+
+        if balancer.has_whole_weight and not wait_for(is_shared, balancer.longest_silence):
+            message = last_by_weight(self._member, balancer.name)
+            raise AetherError("last_in_balancer", message, node=self._member)
 
     def begin_leaving(self, notes: Sequence[Data] = ()) -> None:
         """Make the health check fail, if the balancers use other members. ``leave`` must follow.
@@ -113,13 +137,23 @@ class PlaceInBalancer:
     def _depart(self, notes: Sequence[Data] = ()) -> Departure:
         if self._departure is None:
             before = self._read_own()
-            self._change_mark("", notes)
-            delay = 0 if self._has_left(before) else self._settings.delay
+            self._set_mark(notes)
+            has_health_check = bool(self._settings.keeper_port)
+            delay = self._settings.delay if has_health_check and not self._has_left(before) else 0
             if delay > 0:
                 self._session.say(f"{self._member} leaves the load balancer.")
             balancers = list(expected_on(before, self._member))
             self._departure = Departure(time.monotonic() + delay, bool(before), balancers)
         return self._departure
+
+    def _set_mark(self, notes: Sequence[Data]) -> None:
+        """Make the health check fail. A member with a full disk can be removed without that."""
+        try:
+            self._change_mark("", notes)
+        except AetherError as error:
+            if notes or not error.data.get("is_reached"):
+                raise
+            self._session.say(f"{error.message}. It stays in the load balancer until it stops.")
 
     def leave(self) -> None:
         """Make the health check fail, and wait until the balancers have acted on that."""
@@ -154,8 +188,8 @@ class PlaceInBalancer:
         expected = self._expected()
         if expected:
             outcome = "No further member is changed."
-            self._require_traffic({self._member: list(expected.values())}, outcome)
-            self._session.say(f"{self._member} is back in the load balancer.")
+            if self._require_traffic({self._member: list(expected.values())}, outcome):
+                self._session.say(f"{self._member} is back in the load balancer.")
 
     def wait_for_first_traffic(self, is_required: bool) -> None:
         """The same for a new member, which people may also add to their balancer afterwards."""
@@ -170,19 +204,24 @@ class PlaceInBalancer:
             return
         expected = {self._member: balancers}
         if is_required:
-            self._require_traffic(expected, "No further member is changed.")
+            if not self._require_traffic(expected, "No further member is changed."):
+                return
         elif not (waited := self._health_checks.wait_until_admitted(expected)).met:
             sentence = (
                 f"{self._member} was not in the load balancer before the next member left it."
                 f" {waited.last} Check that it gets traffic after this run."
             )
-            self._session.say(sentence)
-            StepLog(self._session.folder).note_warning(sentence)
+            self._warn(sentence)
             return
         self._session.say(f"{self._member} is in the load balancer.")
 
-    def _require_traffic(self, expected: Mapping[str, list[Balancer]], outcome: str) -> None:
-        waited = self._health_checks.wait_until_admitted(expected)
+    def _require_traffic(self, expected: Mapping[str, list[Balancer]], outcome: str) -> bool:
+        """Wait until the balancers use these members. False if a guessed one does not."""
+        certain = {
+            member: [balancer for balancer in balancers if not balancer.is_guessed]
+            for member, balancers in expected.items()
+        }
+        waited = self._health_checks.wait_until_admitted(certain)
         if not waited.met:
             message = (
                 f"A member is not back in the load balancer after {waited.seconds:.0f} s."
@@ -190,6 +229,15 @@ class PlaceInBalancer:
                 f" balancer. Then run the playbook again. {OVERRIDE}"
             )
             raise AetherError("not_in_balancer", message, node=self._member)
+        if certain != expected:
+            waited = self._health_checks.wait_until_admitted(expected)
+        if not waited.met:
+            self._warn(f"{waited.last} If that is a load balancer, check that it uses the member.")
+        return waited.met
+
+    def _warn(self, sentence: str) -> None:
+        self._session.say(sentence)
+        StepLog(self._session.folder).note_warning(sentence)
 
     def _has_only_keeper(self) -> bool:
         has_peers = len(self._session.endpoints) > 1
@@ -232,5 +280,6 @@ class PlaceInBalancer:
         result = self._session.on_host("pragmatica.aether._aether_notes", {"notes": [*notes, mark]})
         if result.get("failed") or result.get("unreachable"):
             message = f"{self._member}: {path} cannot be changed: {result.get('msg')}"
-            raise AetherError("not_changed", message, node=self._member)
+            is_reached = not result.get("unreachable")
+            raise AetherError("not_changed", message, node=self._member, is_reached=is_reached)
         return bool(result.get("changed"))

@@ -13,12 +13,12 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from ...basics.findings import Finding
-from ...cluster.balancers import Balancer, Records
+from ...cluster.balancers import Balancer, Records, serves_alone
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step
 from ..session import Session
-from .balancer import last_in_balancer
+from .balancer import last_by_weight, last_in_balancer
 from .comparison import merged
 from .health_checks import HealthChecks
 
@@ -57,6 +57,9 @@ def _last_in_balancer(
     records = health_checks.read()
     sentences: dict[str, str] = {}
     for host in watched:
+        for name in records.get(host.id, {}):
+            if serves_alone(records, host.id, name) and not _has_rising_member(records, name):
+                sentences.setdefault(name, last_by_weight(host.id, name))
         others = [other for other in hosts if other is not host and not other.retired]
         staying = [other for other in others if other.id not in leaving]
         # The playbook starts a keeper that does not answer on its own host, but opens no firewall.
@@ -69,6 +72,12 @@ def _last_in_balancer(
                 gone = [member for member in checked if member in leaving]
                 sentences[name] = last_in_balancer(host.id, name, port, lacking, gone)
     return [Finding("last_in_balancer", sentence) for sentence in sentences.values()]
+
+
+def _has_rising_member(records: Records, name: str) -> bool:
+    """Tell whether the load balancer is about to use another member again."""
+    seen = [own[name] for own in records.values() if name in own]
+    return any(each.is_passing and not each.sends_traffic() for each in seen)
 
 
 def _still_to_leave(steps: Sequence[Step], leaving: Sequence[str]) -> dict[str, set[str]]:
@@ -101,4 +110,5 @@ def _checking_only(
         if can_take_over(other, balancer)
     }
     own = records.get(member, {})
-    return [name for name in own if own[name].is_passing and name not in elsewhere]
+    using = [name for name in own if own[name].is_passing and not own[name].is_guessed]
+    return [name for name in using if name not in elsewhere]

@@ -4,7 +4,8 @@
 
 """Notes who asks GET /ready, and tells load balancers from other callers.
 
-A balancer is a caller that reports its state, as HAProxy can, or that asks at a steady rate.
+A balancer reports its state, as HAProxy can, or has the user agent of one. Any other caller with a
+steady rate is only a guess: playbooks wait for it, but it stops none.
 """
 
 from __future__ import annotations
@@ -28,9 +29,13 @@ NO_BALANCER = re.compile(
     r"curl|wget|httpie|mozilla|python|ansible|blackbox|prometheus|check_http|zabbix|uptime|datadog",
     re.IGNORECASE,
 )
+# Those of AWS, Google Cloud, Azure, Envoy and NGINX Plus.
+BALANCER = re.compile(r"ELB-HealthChecker|GoogleHC|Load Balancer Agent|Envoy/HC|nginx/")
+WHOLE_WEIGHT = re.compile(r"\bweight=([1-9]\d*)/\1\b")  # its own, and that of all servers in use
 # Seconds.
 SHORTEST_INTERVAL = 0.1  # checks that have queued up during a restart count once
 LONGEST_INTERVAL = 125.0
+LONGEST_GUESSED_INTERVAL = 35.0
 ASSUMED_INTERVAL = 10.0  # until it is measured
 FORGOTTEN_AFTER = 24 * 3600.0
 
@@ -45,6 +50,8 @@ class Caller:
     passed: bool = False
     in_a_row: int = 0
     state: str = ""
+    is_guessed: bool = False
+    has_whole_weight: bool = False
     gaps: list[float] = field(default_factory=list)
 
     def note(self, now: float, passed: bool, state: str) -> None:
@@ -55,16 +62,25 @@ class Caller:
             self.gaps = [*self.gaps[-SCHEDULES:], gap]
         was_cut_off = self.interval and not self.as_balancer("", now).is_checking
         self.in_a_row = self.in_a_row + 1 if passed == self.passed and not was_cut_off else 1
-        self.interval = steady_interval(self.gaps) or self.interval
-        if state and not self.interval:
+        longest = LONGEST_GUESSED_INTERVAL if self.is_guessed else LONGEST_INTERVAL
+        self.interval = steady_interval(self.gaps, longest) or self.interval
+        if state and self.gaps and not self.interval:
             self.interval = ASSUMED_INTERVAL
         self.asked_at = now
         self.passed = passed
         self.state = state
 
     def as_balancer(self, name: str, now: float) -> Balancer:
-        silent_for = round(now - self.asked_at, 2)
-        return Balancer(name, self.interval, silent_for, self.passed, self.in_a_row, self.state)
+        return Balancer(
+            name,
+            self.interval,
+            silent_for=round(now - self.asked_at, 2),
+            passed=self.passed,
+            in_a_row=self.in_a_row,
+            state=self.state,
+            is_guessed=self.is_guessed,
+            has_whole_weight=self.has_whole_weight,
+        )
 
 
 class CheckRecord:
@@ -81,13 +97,16 @@ class CheckRecord:
 
     def note(self, address: str, agent: str, haproxy_state: str, passed: bool) -> None:
         """Note one check. ``haproxy_state``: the header of ``http-check send-state``, or empty."""
-        if NO_BALANCER.search(agent) and not haproxy_state:
+        state = {"UP": UP, "DO": DOWN, "NO": DOWN}.get(haproxy_state[:2], "")  # DOWN, NOLB
+        if NO_BALANCER.search(agent) and not state:
             return
         name = caller_name(address, agent, haproxy_state)
-        state = {"UP": UP, "DO": DOWN, "NO": DOWN}.get(haproxy_state[:2], "")  # DOWN, NOLB
         with self._lock:
             now = time.monotonic()
-            self._callers.setdefault(name, Caller(now)).note(now, passed, state)
+            caller = self._callers.setdefault(name, Caller(now))
+            caller.is_guessed = not (state or BALANCER.match(agent))
+            caller.has_whole_weight = bool(WHOLE_WEIGHT.search(haproxy_state))
+            caller.note(now, passed, state)
             self._forget(now)
             self._store()
 
@@ -109,7 +128,7 @@ class CheckRecord:
         turned_away = {
             name: caller.interval
             for name, caller in self._callers.items()
-            if caller.interval and not caller.passed
+            if caller.interval and not (caller.passed or caller.is_guessed)
         }
         if turned_away.keys() != self._stored.keys():
             self._stored = turned_away
@@ -117,12 +136,12 @@ class CheckRecord:
                 stored.write(self._path, {"intervals": turned_away})
 
 
-def steady_interval(gaps: list[float]) -> float:
-    """Seconds after which the gaps between checks repeat. 0 if they do not."""
+def steady_interval(gaps: list[float], longest: float) -> float:
+    """Seconds after which the gaps between checks repeat. 0 if they do not, or too late."""
     for length in range(1, len(gaps)):
         interval = sum(gaps[-length:])
         repeats = math.isclose(gaps[-1], gaps[-1 - length], rel_tol=JITTER)
-        if repeats and interval <= LONGEST_INTERVAL:
+        if repeats and interval <= longest:
             return round(interval, 2)
     return 0.0
 

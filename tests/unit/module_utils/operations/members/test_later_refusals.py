@@ -26,6 +26,7 @@ from support.hosts.balancer_keepers import OUT, USING, Keepers
 from support.plays.host_variables import inventory
 from support.plays.simulated_plays import April
 
+ALONE = replace(USING, state="up", has_whole_weight=True)
 SILENT = replace(USING, silent_for=600.0)
 WATCHING = {"watches_balancer": True, "keeper_answers_locally": True}
 
@@ -123,6 +124,22 @@ def test_the_last_member_in_the_load_balancer(three, monkeypatch, others, settin
     monkeypatch.setattr(health_checks, "ask_for_balancers", keepers.ask)
     monkeypatch.setattr(health_checks, "ask_keepers", keepers.ask)
     assert list(refusals(three, **{**WATCHING, **settings})) == ["last_in_balancer"] * is_refused
+
+
+@pytest.mark.parametrize(
+    ("own", "others", "is_refused"),
+    [
+        (ALONE, ALONE, True),  # HAProxy has drained two of them
+        (ALONE, replace(ALONE, state="down"), False),  # they are about to return
+        (replace(USING, is_guessed=True), SILENT, False),
+    ],
+)
+def test_weights_refuse_a_plan_and_probes_do_not(three, monkeypatch, own, others, is_refused):
+    keepers = Keepers(None)
+    keepers.seen = {"n1": [own], "n2": [others], "n3": [others]}
+    monkeypatch.setattr(health_checks, "ask_for_balancers", keepers.ask)
+    monkeypatch.setattr(health_checks, "ask_keepers", keepers.ask)
+    assert list(refusals(three, **WATCHING)) == ["last_in_balancer"] * is_refused
 
 
 @pytest.mark.parametrize(

@@ -22,6 +22,8 @@ from support.hosts.balancer_keepers import OUT, THREE, USING, Keepers
 RISING = replace(USING, in_a_row=4)
 CUT_OFF = replace(OUT, in_a_row=0)
 SECOND = replace(USING, name="second")
+PROBE = replace(USING, is_guessed=True)
+ALONE = replace(USING, state="up", has_whole_weight=True)
 
 
 @pytest.fixture
@@ -88,6 +90,34 @@ def test_a_member_leaves_when_others_have_the_traffic(keepers, others, code):
     keepers.seen = {"n2": [USING], **others}
     assert keepers.outcome("out") == code
     assert keepers.marks == (["touch"] if code == "ok" else [])
+
+
+@pytest.mark.parametrize(("others", "code"), [([ALONE], "last_in_balancer"), ([], "ok")])
+def test_servers_that_haproxy_has_drained_do_not_take_over(keepers, monkeypatch, others, code):
+    keepers.seen = {"n1": others, "n2": [ALONE], "n3": others}
+    monkeypatch.setattr(balancer.PlaceInBalancer, "_wait_until_out", lambda _place: None)
+    assert keepers.outcome("out") == code
+
+
+@pytest.mark.parametrize("elsewhere", [{"passed": False}, {"silent_for": 60.0}, {"in_a_row": 1}])
+def test_a_caller_that_may_be_a_probe_stops_nothing(keepers, elsewhere):
+    keepers.seen = {"n1": [replace(PROBE, **elsewhere)], "n2": [PROBE]}
+    assert keepers.outcome("out") == "ok"
+    keepers.seen = {"n1": [PROBE], "n2": []}
+    assert keepers.outcome("in") == "ok"
+    assert "If that is a load balancer" in " ".join(StepLog(keepers.session.folder).warnings(0))
+
+
+@pytest.mark.parametrize(("result", "code"), [("failed", "ok"), ("unreachable", "not_changed")])
+def test_a_member_with_a_full_disk_can_leave_without_its_mark(keepers, result, code):
+    keepers.session.on_host = lambda *_task: {result: True, "msg": "No space left on device"}
+    assert keepers.outcome("out") == code
+
+
+def test_without_keepers_no_delay_is_waited_for(keepers):
+    began = time.monotonic()
+    assert keepers.outcome("out", keeper_port=0, delay=10) == "ok"
+    assert time.monotonic() - began < 1
 
 
 def test_the_plan_names_members_that_nobody_checks(keepers):
