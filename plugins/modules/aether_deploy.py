@@ -127,7 +127,7 @@ options:
   allow_closed_routes:
     description: >-
       Deploy even if the access control of the application's port would lock the users of a route
-      out, or would open a protected route to everybody.
+      out. It never opens a protected route.
     type: bool
     default: false
   allow:
@@ -135,6 +135,7 @@ options:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
         the application, and may be wrong for your build of Aether.
       - V(no_routes) and V(scheduled_task) were added in version 0.8.0.
+      - V(open_route) has no effect since version 0.15.0.
       - V(baseline) states that the table C(aether_schema_history) has a row for each migration
         that a baseline has marked as done. It was added in version 0.15.0.
     type: list

@@ -59,6 +59,7 @@ class Host:
     wanted_jar: Data = field(default_factory=dict)  # which Aether that is
     wanted_generation: str = ""
     installed: bool = False  # aether_release: the host must have that JAR already
+    is_public: bool = False  # aether_app_access: public, with API keys
     graceful: bool = False
     must_drain: bool = False  # its step fails if the drain is refused
     makes_room: bool = False  # for that drain

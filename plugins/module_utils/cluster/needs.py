@@ -30,6 +30,8 @@ KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from
 DEFAULT_PORT = 8070
 PORT = re.compile(r"[1-9][0-9]{0,4}")
 OPEN_ROUTES = "allow_closed_routes: true"
+# With aether_app_access: public, every caller has these roles on the April builds.
+ROLES_OF_EVERYBODY = ("role:admin", "role:service")
 
 
 class Resource(NamedTuple):
@@ -50,6 +52,18 @@ class Route(NamedTuple):
     def users(self) -> str:
         """The security without the name of a role."""
         return self.security.lower().partition(":")[0]
+
+    @property
+    def prefix(self) -> str:
+        """The path without its parameters, by which the cluster knows the route."""
+        return self.path.partition("{")[0].rstrip("/")
+
+    @property
+    def is_opened_by_public_access(self) -> bool:
+        """Whether it is protected, and aether_app_access: public lets everybody in (April)."""
+        if self.users == "role":
+            return self.security.lower() in ROLES_OF_EVERYBODY
+        return self.users not in ("public", "unspecified", "")
 
 
 class Handler(NamedTuple):
@@ -129,15 +143,15 @@ def _access(values: Mapping[str, str]) -> str:
     return "api_key" if any(name.startswith(KEYS) for name in values) else "open"
 
 
-MIXED = (  # aether_app_access: public would open the others
+USE_A_PROXY = (
     "%s should be public, but the application's port asks everybody for an API key. Put a proxy in"
     " front that adds a key with the role VIEWER, and deploy with"
     " -e aether_allow_closed_routes=true."
 )
 WITH_TOKENS = "aether_app_access: jwt and app-http.jwks_url in aether_config"
-OPENED = (
-    f"Everybody could use %s, which is for signed-in users. Set {WITH_TOKENS}, and run"
-    " rolling_restart."
+ONLY_PUBLIC = (
+    " If no application of this cluster will need a protected route, you can instead set"
+    " aether_app_access: public, and run rolling_restart."
 )
 # Access to the port, the routes whose users it does not serve as it should, why and what to do.
 CLOSED = (
@@ -147,12 +161,7 @@ CLOSED = (
         "%s would refuse all users: the application's port knows none. Set aether_api_keys, for"
         f" users with tokens also {WITH_TOKENS}, and run rolling_restart.",
     ),
-    (
-        "api_key",
-        ("public",),
-        "%s should be public, but the application's port asks everybody for an API key. Set"
-        " aether_app_access: public, and run rolling_restart.",
-    ),
+    ("api_key", ("public",), USE_A_PROXY),
     (
         "jwt",
         ("public",),
@@ -162,10 +171,9 @@ CLOSED = (
     (
         "public",
         ("role",),
-        "%s would refuse all users: the application's port knows no roles. Set"
+        "%s would refuse all users: the application's port gives nobody that role. Set"
         f" {WITH_TOKENS}, and run rolling_restart.",
     ),
-    ("public", ("authenticated",), OPENED),
 )
 
 
@@ -324,20 +332,16 @@ def _bound(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator
 def _closed(
     manifests: Sequence[Manifest], members: Sequence[MemberSettings], served: list[Route]
 ) -> Iterator[Finding]:
-    """Routes whose users would be refused, or that would be open although they must not be."""
-    # The cluster shows a path without its parameters.
-    known = {(r.method, r.path.rstrip("/"), r.security.lower()) for r in served}
-    routes = [
-        r
-        for m in manifests
-        for r in m.routes
-        if (r.method, r.path.partition("{")[0].rstrip("/"), r.security.lower()) not in known
-    ]
-    is_mixed = any(r.users != "public" for r in [*routes, *served])
+    """Find new routes whose users would be refused. open_routes.py finds the opposite."""
+    known = {(r.method, r.prefix, r.security.lower()) for r in served}
+    declared = [route for manifest in manifests for route in manifest.routes]
+    routes = [r for r in declared if (r.method, r.prefix, r.security.lower()) not in known]
+    are_all_public = all(route.users == "public" for route in [*routes, *served])
     for access, users, text in CLOSED:
-        names = ", ".join(sorted("%s %s" % r[:2] for r in routes if r.users in users))
-        if names and access in [m.access for m in members]:
-            text = MIXED if access == "api_key" and is_mixed else text
-            yield Finding(
-                "open_route" if text == OPENED else "closed_route", text % names, OPEN_ROUTES
-            )
+        closed = [route for route in routes if route.users in users]
+        if access == "public":
+            closed = [route for route in closed if not route.is_opened_by_public_access]
+        if closed and access in [member.access for member in members]:
+            names = ", ".join(sorted(f"{route.method} {route.path}" for route in closed))
+            alternative = ONLY_PUBLIC if access == "api_key" and are_all_public else ""
+            yield Finding("closed_route", text % names + alternative, OPEN_ROUTES)

@@ -115,6 +115,8 @@ REMEDIES = {
     "lost_routes": Remedy(SITE, on_rc4=FULL_RESTART),
     "unread_routes": BY_HAND,
     "shared_route": DEPLOY,
+    "open_route": Remedy(RESTART),
+    "security_overrides": DEPLOY,
     "unsubscribed": SITE_ON_APRIL,
     "misdirected": Remedy(RESTART),
     "unread_subscriptions": BY_HAND,

@@ -79,6 +79,9 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
     routes = status.get("routes") or {}
     problems = routes.get("problems") or []
     lost_routes = [] if is_dry_run and run.is_planned else problems
+    # The steps that are still to come may close them.
+    is_unfinished = run.is_planned and (is_dry_run or run.steps_left)
+    open_routes = [] if is_unfinished else routes.get("open") or []
     is_settled = is_dry_run or bool(status.get("settled"))
     asks_keepers = value_of("aether_keeper", variables) and not is_dry_run
     table = closing_table(run, variables, is_paused=bool(run.steps_left))
@@ -106,12 +109,16 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         restart_rounds=[4, 3, 2, 1, 0] if stuck else [0],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
-        msg=_loss(run, lost, lost_routes),
+        msg=_exposure(open_routes) or _loss(run, lost, lost_routes),
         has_enough_instances=has_minimum and not gone,
         unsettled=[*gone, *unsettled(run)],
         repairs=repairs(run),
         closing_lines=[*table, *last_notes(run, variables), *lost.lines, *warning],
     )
+
+
+def _exposure(open_routes: Sequence[str]) -> str:
+    return with_code(" ".join(open_routes), "open_route") if open_routes else ""
 
 
 def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:

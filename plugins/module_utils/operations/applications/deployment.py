@@ -23,6 +23,7 @@ from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
 from ...host.jars.slice_jar import BlueprintJar, UnfitJar
+from ..route_security import refused_overrides
 from ..session import Session
 from ..via_leader import ask, bad_input
 from .build import read_build
@@ -101,6 +102,7 @@ def _plan(params: Options, session: Session) -> Deployment:
     findings = [
         *plan.refusals,
         *jar_plan.findings,
+        *refused_overrides(session, build.blueprint),
         *session.slice_rules.unmet_needs(needs, jars),
         *_unfinished_migrations(schemas, plan.id, migrations),
         *earlier_baselines(files if migrations else (), schemas, sent),
@@ -163,7 +165,7 @@ def _policy_of(params: Options) -> Policy:
 
 
 def _allowed_predictions(params: Options) -> set[str]:
-    about_routes = ("closed_route", "open_route") if params["allow_closed_routes"] else ()
+    about_routes = ("closed_route",) if params["allow_closed_routes"] else ()
     return {*params["allow"], *about_routes}
 
 

@@ -17,20 +17,23 @@ from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
 from ...cluster.needs import Manifest
 from ...cluster.new_version import NewVersion, topics_of
+from ...cluster.open_routes import opened_by_slices
 from ...cluster.shared_routes import taken_routes
 from ...cluster.slice_plan import SlicePlan
 from ...host.jars.slice_jar import UnfitJar, read_slice
 from ..heap import heap_warnings
+from ..route_security import public_members
 from ..routes import read_routes
 from .jars import Jars
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
 PREDICTIONS = (
     *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
-    *("no_factory", "no_jar", "no_routes", "no_section", "no_subscriber", "open_route"),
+    *("no_factory", "no_jar", "no_routes", "no_section", "no_subscriber"),
     *("scheduled_task", "values", "baseline"),
 )
-ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)}
+ALLOW_CHOICES = sorted([*PREDICTIONS, "open_route"])  # that one is accepted, and lifts nothing
+ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": ALLOW_CHOICES}
 
 
 def refusals_and_warnings(
@@ -47,7 +50,8 @@ def refusals_and_warnings(
     refusals = []
     warnings = []
     for finding in findings:
-        if finding.code in allowed or finding.level == WARNING:
+        is_allowed = finding.code in allowed and finding.code in PREDICTIONS
+        if is_allowed or finding.level == WARNING:
             warnings.append(with_code(finding.sentence, finding.code))
         elif finding.code in PREDICTIONS and not finding.option:
             refusals.append(replace(finding, option=override))
@@ -70,6 +74,16 @@ def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
     return manifests
 
 
+def _opened_routes(plan: SlicePlan, jars: Jars, new: Mapping[str, Manifest]) -> list[Finding]:
+    """Refuse protected routes that everybody could use, also those of slices that are called."""
+    seen = jars.session.last.layout
+    wanted = {artifact for artifact, count in plan.wanted.items() if count}
+    wanted.update(*(manifest.calls for manifest in new.values()))
+    unread = [artifact for artifact in wanted - new.keys() if not seen.active(artifact)]
+    routes = [route for manifest in new.values() for route in manifest.routes]
+    return opened_by_slices(routes, public_members(jars.session), unread)
+
+
 def predict(
     plan: SlicePlan, jars: Jars, new: Mapping[str, Manifest], has_clients: bool = True
 ) -> tuple[list[Finding], list[str]]:
@@ -85,6 +99,7 @@ def predict(
     active = [manifest for artifact, manifest in manifests.items() if seen.active(artifact)]
     findings = [*version.lost_routes(), *rules.unfit_slices(new.values(), active)]
     findings += heap_warnings(jars.session, new.values(), plan.counts, plan.gone)
+    findings += _opened_routes(plan, jars, new)
     remarks = list(version.differences())
     if any(manifest.routes for manifest in new.values()):
         served = read_routes(jars.session).routes

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options
+from ...basics.release import ALPHA
 from ...basics.times import utc
 from ...basics.waiting import Polled
 from ...cluster.drain_plan import ended_drains
@@ -54,6 +55,7 @@ from .plan_checks import (
 )
 from .planned_counts import planned_counts
 from .previous_build import previous_release, rollback_notes
+from .public_start import opened_by_steps
 from .refusal_advice import member_refusals
 from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
@@ -131,6 +133,7 @@ def run(params: Options, session: Session) -> Data:
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps, look),
         *standby_refusals(hosts, steps),
+        *(opened_by_steps(session, look, steps, hosts) if generation.name == ALPHA else ()),
         *(() if order.anew else refused_later(session, scaled, steps, hosts, want.remove)),
     ]
     refusals = with_certificate_problems(refusals, hosts, steps)

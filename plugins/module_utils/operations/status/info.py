@@ -39,6 +39,7 @@ from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
 from ..members.hung_nodes import with_causes
 from ..members.quorum_check import holds
+from ..route_security import read_open_routes, read_stored_overrides
 from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
@@ -263,6 +264,9 @@ def _result(
     extras = session.slices.extra_instances()
     to_fix += of_routes(routing)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
+    open_routes = read_open_routes(session)
+    to_fix += [ToFix("open_route", sentence) for sentence in open_routes]
+    to_fix += [ToFix("security_overrides", text) for text in read_stored_overrides(session)]
     to_fix = [*of_crashes(hosts), *to_fix]  # a start does not help such a member for long
     if params["compare"]:  # first, because the lock refuses the other remedies
         to_fix = [*stale_locks(hosts), *to_fix]
@@ -312,7 +316,7 @@ def _result(
         settled=document["settled"],
         unsettled=unsettled(look),
         unfinished_deployments=unfinished,
-        routes={**routing.as_data(), "extra_instances": sorted(extras)},
+        routes={**routing.as_data(), "extra_instances": sorted(extras), "open": open_routes},
         has_minimum=document["settled"]
         or has_shown_minimum(look, look.layout.targets, read_held_slices(session)),
         not_activated=not_activated(look),

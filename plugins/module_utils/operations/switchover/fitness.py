@@ -16,6 +16,7 @@ from ...cluster.answers import measure, unproven
 from ...cluster.report import short
 from ...cluster.switchover.sides import Expected
 from ..members.trial import application_of, applications
+from ..route_security import read_open_routes
 from ..routes import read_routing
 from ..session import Session
 from .survey import read_fingerprint
@@ -35,7 +36,7 @@ def prove(params: Options, session: Session) -> Data:
     expected = Expected(**params["expected"])
 
     def poll() -> Polled:
-        problem = _why_unfit(session, expected)
+        problem = _why_unfit(session, expected) or " ".join(read_open_routes(session))
         return not problem, problem
 
     def poll_with_probes() -> Polled:

@@ -98,6 +98,8 @@ class Application:
         if (request.method, request.path) == ("GET", "/health"):
             return Response(200, {"status": "UP", "nodeId": self.node.id})
         route = self.node.routes.find(request)
+        if refusal := self._refusal(request, route.security if route else "public"):
+            return refusal
         if route is None:
             return _problem(404, "Not Found", f"No route found for {request.method} {request.path}")
         if self.node.leaving:
@@ -111,6 +113,25 @@ class Application:
             return _problem(500, "Internal Server Error", "it broke (simulated)")
         self.node.topics.publish(route.artifact, request.query)
         return Response(200, {"from": route.artifact})
+
+    def _refusal(self, request: Request, security: str) -> Response | None:
+        """Check the caller (docs/product.md 9). No token is valid here."""
+        settings = self.node.settings
+        key = request.headers.get("x-api-key")
+        if settings.app_access == "none" and security in ("public", "unspecified"):
+            return None
+        if settings.app_access == "public":
+            roles = ["admin", "service"]
+        elif settings.app_access != "api_key" or key is None:
+            return _problem(401, "Unauthorized", "Authentication failed")
+        elif key in settings.app_roles:
+            roles = settings.app_roles[key]
+        else:
+            return _problem(403, "Forbidden", "Invalid API key")
+        role = security.partition(":")[2]
+        if role and role not in roles:
+            return _problem(403, "Forbidden", f"Access denied: role '{role}' required")
+        return None
 
     def schemas(self) -> dict[str, Any]:
         """GET /api/schema/status"""

@@ -71,7 +71,8 @@ class RouteTable:
                 prefix = route.path.partition("{")[0].rstrip("/") + "/"
                 empty = {"method": route.method, "path": prefix, "nodes": []}
                 entry = entries.setdefault((route.method, prefix), empty)
-                entry.setdefault("security", route.security.upper())
+                kind, colon, role = route.security.partition(":")
+                entry.setdefault("security", kind.upper() + colon + role)
                 entry["nodes"] = sorted({*entry["nodes"], host})
         return {"routes": list(entries.values())} if entries else {}
 

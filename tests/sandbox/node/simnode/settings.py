@@ -44,6 +44,8 @@ class Settings:
     app_port: int = 8070
     open: bool = False  # management needs no key, though there are some (docs/product.md 9)
     app_enabled: bool = False
+    app_access: str = "none"  # who may use that port: none, api_key, jwt, or public (jwt without jwks_url)
+    app_roles: Dict[str, Sequence[str]] = field(default_factory=dict)  # by API key
     peers: Dict[str, Tuple[str, int]] = field(default_factory=dict)
     core_max: int = 0
     sync_interval: float = 5.0  # seconds, each time +-50 %: a starting node waits so long before it asks for the state
@@ -106,7 +108,13 @@ def read(argv: Sequence[str], environ: Optional[Mapping[str, str]] = None) -> Se
     settings.app_port = int(app.get("port", 8070))
     if settings.app_enabled:
         settings.keys = _keys(app.get("api-keys", {}), environ.get("AETHER_API_KEYS", ""))
-        settings.open = str(app.get("security_mode", "")).strip().lower() == "none"
+        mode = str(app.get("security_mode", "")).strip().lower()
+        settings.open = mode == "none"
+        settings.app_roles = _app_roles(app.get("api-keys", {}), environ.get("AETHER_API_KEYS", ""))
+        if mode == "jwt":
+            settings.app_access = "jwt" if "jwks_url" in app else "public"
+        elif settings.keys and not settings.open:
+            settings.app_access = "api_key"
     settings.repositories = list(document.get("slice", {}).get("repositories", settings.repositories))
     settings.local = environ.get("SIMNODE_LOCAL", "")
     settings.shown = _shown(document, environ)
@@ -218,6 +226,12 @@ def _keys(tables, variable) -> Dict[str, str]:
         if len(parts) >= 2 and parts[0]:
             keys[parts[0]] = parts[-1] if parts[-1] in ("VIEWER", "OPERATOR", "ADMIN") else "VIEWER"
     return keys
+
+
+def _app_roles(tables, variable) -> Dict[str, Sequence[str]]:
+    roles = {key: entry.get("roles", ["service"]) for key, entry in tables.items() if isinstance(entry, dict)}
+    entries = [entry.split(":") for entry in variable.split(";") if entry]
+    return {**roles, **{parts[0]: parts[2].split(",") if len(parts) > 2 else ["service"] for parts in entries}}
 
 
 def _shown(document, environ) -> Dict[str, str]:

@@ -99,7 +99,7 @@ def test_a_caller_that_calls_the_new_version_is_fine():
         ("open", {"/cart/mine": "closed_route", "/cart/all": "closed_route"}),
         ("api_key", {"/cart/{id:Long}": "closed_route"}),
         ("jwt", {"/cart/{id:Long}": "closed_route"}),
-        ("public", {"/cart/mine": "open_route", "/cart/all": "closed_route"}),
+        ("public", {"/cart/all": "closed_route"}),
     ],
 )
 def test_routes_that_the_port_would_close_or_open(access, codes):
@@ -114,7 +114,7 @@ def test_no_advice_opens_routes_that_are_for_users(routes, advice):
     assert advice in text and ("aether_app_access" in text) is (routes == (FRONT,))
 
 
-@pytest.mark.parametrize(("access", "route"), [("open", OWN), ("public", OWN), ("public", SAFE)])
+@pytest.mark.parametrize(("access", "route"), [("open", OWN), ("public", SAFE)])
 def test_the_advised_settings_for_tokens_are_accepted(access, route):
     [(_code, text)] = refused(Manifest(CART, routes=(route,)), members=[member(access=access)])
     assert "aether_app_access: jwt" in text

@@ -193,12 +193,15 @@ def test_a_closed_route_that_the_former_version_has_is_no_news(tmp_path, monkeyp
     with members(tmp_path) as cluster:
         assert failure(cluster, tmp_path, "1.0.0").kind == "refused"
         said = []
-        first = release(cluster, tmp_path, "1.0.0", allow_closed_routes=True, progress=said.append)
+        health = {"check_path": "/health"}  # the route itself answers 401
+        first = release(
+            cluster, tmp_path, "1.0.0", allow_closed_routes=True, progress=said.append, **health
+        )
         assert first["remarks"]
         for warning in first["remarks"]:
             assert "\n".join([*said, first["msg"]]).count(warning) == 1
         monkeypatch.setattr(v1, "served_routes", lambda *_asked: [])
-        assert release(cluster, tmp_path, "1.1.0", stand_in=False)["changed"]
+        assert release(cluster, tmp_path, "1.1.0", stand_in=False, **health)["changed"]
 
 
 @pytest.mark.lengthy

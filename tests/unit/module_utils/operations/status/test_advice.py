@@ -60,6 +60,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
     NO_REMEDY,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
+    as_note,
+    note_of,
+)
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -788,6 +792,27 @@ def damaged_note(april):
 def routes_erased(april):
     april.cluster.lose_routes()
     yield
+
+
+@case("open_route", api_keys={"sesame": "ADMIN"})
+def public_member_with_a_route_for_admins(april):
+    settings = april.cluster.nodes["n2"].settings
+    settings.shown["app-http.security_mode"] = "jwt"
+    settings.local = april.disks.folders["n2"].path
+    books = artifact("books")
+    slice_jar(april.jar_on("n2", books), books, routes=[("GET", "/books", "role:admin")])
+    april.cluster.deploy("office", books=2)
+    yield
+
+
+@case("security_overrides")
+@case("security_overrides", standby=True)
+def blueprint_with_security_overrides(april):
+    text = blueprint("shop", cart=2)
+    stored = as_note(text + '\n[security.overrides]\n"GET /cart" = "authenticated"\n')
+    april.cluster.post("n1", "/api/config", {"key": note_of(artifact("shop")), "value": stored})
+    yield
+    april.file.write_text(text)
 
 
 @case("shared_route")

@@ -1,0 +1,28 @@
+---
+security_fixes:
+  - >-
+    On the April builds, ``aether_app_access: public`` opens routes with ``role:admin`` or
+    ``role:service`` to everybody, although the manual said that they reject every request. If you
+    have ever used that mode, run ``status``, which now names the open routes, and check whether
+    strangers have used them. To close them, set ``aether_app_access: api_key``, and run
+    ``rolling_restart``. Deployments, restores, switchovers and starts of nodes that would open a
+    protected route are now refused.
+  - >-
+    The April builds apply ``[security.overrides]`` of a blueprint on one member only. ``status`` now
+    reports a deployed blueprint with that section, if the cluster keeps its file. Check whether
+    you rely on it to protect a route.
+breaking_changes:
+  - >-
+    ``aether_allow_closed_routes`` and the value ``open_route`` of ``aether_deploy_allow`` no longer let
+    you deploy a route for signed-in users into a cluster with ``aether_app_access: public``. While a
+    protected route is open, ``verify`` fails, no playbook starts a node in that mode, and the keepers
+    restore nothing. Before you upgrade the keepers, set ``aether_app_access`` to ``api_key`` or ``jwt``,
+    or declare the route as ``public`` in its slice.
+  - >-
+    deploy, aether_deploy, aether_blueprint - a blueprint with ``[security.overrides]`` is refused on the
+    April builds. Move these rules into the ``routes.toml`` of the slices. A saved state with such a
+    blueprint is still restored.
+  - >-
+    ``app-http.security_mode`` and ``app-http.jwks_url`` are refused in ``aether_settings``, and on the
+    April builds as system properties in ``aether_java_options``. Aether does not apply them there. Remove
+    them, and use ``aether_app_access`` and ``aether_config``.

@@ -1,0 +1,46 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_public_start
+short_description: Private - check that a node with public access opens no protected route
+version_added: 0.15.0
+description:
+  - Role C(aether_service) runs it. Any version may change it.
+options:
+  node:
+    description: The node that is to start with C(aether_app_access) set to V(public).
+    type: str
+    required: true
+attributes:
+  diff_mode:
+    support: none
+    description: It changes nothing.
+extends_documentation_fragment:
+  - pragmatica.aether.connection
+  - pragmatica.aether.results
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Check that the node would open no protected route
+  pragmatica.aether._aether_public_start:
+    node: n1
+"""
+
+RETURN = r"""
+msg:
+  description: The verdict.
+  returned: always
+  type: str
+"""
+
+from ..module_utils.operations.members import public_start
+from ..module_utils.run_operation import run_module
+
+if __name__ == "__main__":
+    run_module(public_start)
