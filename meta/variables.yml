@@ -374,8 +374,7 @@ scale_slices:
     default: false
     description: >-
       Let C(scale_slices) lower an instance count even if some members may then answer 404 for some
-      seconds, because they lose routes. Let a graceful C(remove_node) begin although it cannot lower
-      the counts safely, so that members may stop without a drain.
+      seconds, because they lose routes.
   aether_allow_swap:
     type: bool
     default: false

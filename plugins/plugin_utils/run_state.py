@@ -49,6 +49,8 @@ class RegisteredPlan:
     moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
     left_down: Sequence[str] = ()
+    stays_down: Sequence[str] = ()
+    skips_drains: bool = False
     ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
     notes: Sequence[str] = ()

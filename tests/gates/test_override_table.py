@@ -28,7 +28,6 @@ from support.plays.gate_checks import OTHER_HEAP, active_instances
 from support.plays.overrides import OVERRIDES, trials
 
 CART = artifact("cart")
-FIRST_STEP = "End the run at its first step"
 STATE = STORED / "latest" / "keeper"
 VERSION = version_from(json.loads((STATE / "manifest.json").read_text(encoding="utf-8")))
 SAVED = f"/var/lib/aether-state/aether{folder_ending(VERSION)}"
@@ -128,16 +127,6 @@ def slices_everywhere(hosts, *names):
 def lower_count(hosts):
     slices_everywhere(hosts, "cart", "mail", "news")
     return {"aether_slice_instances": 1}
-
-
-def graceful_removal(hosts):
-    """A hook ends the run at its first step, because the steps would move instances for minutes."""
-    hook = hosts.folder / "hook.yml"
-    hook.write_text(json.dumps([{"name": FIRST_STEP, "fail": {}}]))
-    hosts.variables["aether_before_member"] = str(hook)
-    slices_everywhere(hosts, "cart", "mail", "news", "pay")
-    graceful = {"aether_graceful": True, "aether_balancer_delay": 0}
-    return {**TO_TWO_MEMBERS, **graceful, "aether_slice_instances": "100%"}
 
 
 def too_many_instances(hosts):
@@ -263,7 +252,6 @@ REFUSALS = [
     Refusal("aether_allow_downtime", "scale_slices", "downtime", dropped_slice),
     Refusal("aether_allow_even", "remove_node", "even", removal),
     Refusal("aether_allow_large", "site", "too_many", nothing, size=17, has_cluster=False),
-    Refusal("aether_allow_lost_routes", "remove_node", "routes_at_risk", graceful_removal),
     Refusal("aether_allow_lost_routes", "scale_slices", "routes_at_risk", lower_count),
     Refusal("aether_allow_overload", "rolling_restart", "overload", busy_members),
     Refusal("aether_allow_small", "remove_node", "small", removal),
@@ -334,7 +322,7 @@ def test_only_its_override_lifts_a_refusal(row, tmp_path):
             assert not refused.started
             assert not refused.locked
         allowed = run(hosts, row.playbook, with_own, *words)
-        assert allowed.code == 0 or [each.task for each in allowed.failures] == [FIRST_STEP]
+        assert allowed.code == 0
 
 
 @pytest.mark.overrides

@@ -29,7 +29,7 @@ class Room:
     most_instances: int  # that the tightest step allows
     wanted: Mapping[str, int]  # the lower counts that the inventory gives the smaller cluster
     leaving: Sequence[str] = ()
-    is_required: bool = True  # without it, the removal does not begin
+    is_untouched: bool = True  # all members run, and none that leaves is drained yet
 
     def counts(self, running: Mapping[str, int]) -> dict[str, int]:
         """Return the counts that have to fall."""

@@ -18,6 +18,7 @@ from ...module_utils.cluster.serving_capacity import needs_each_instance, restor
 from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.notes.maintenance import MARK
+from ..inventory.graceful import is_graceful
 from ..inventory.variables import Variables, value_of
 from ..run_state import HeldLock, HostResults, RunState
 from .steps_left import needs_window
@@ -38,7 +39,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     adoption = run.own.adopted_nodes.get(run.host, {}) if plan.change == "adopt" else {}
     waits = _waits(variables)
     tries_scratch_node = _tries_scratch_node(planned, variables)
-    graceful = _graceful(variables) if planned.action != "form" and _gets_traffic(run) else None
+    graceful = _graceful(variables) if _may_be_graceful(run, planned) else None
     leaves_balancer = graceful is not None and planned.node in planned.running
     stays_out = planned.action == "restart" and _leaves(run)
     waits_for_balancer = leaves_balancer and planned.action != "stop" and not stays_out
@@ -47,7 +48,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     hook_action = _hook_action(planned, variables)
     reboot = hook_action == "reboot"
     runs_now = planned.node in plan.baseline or not variables.get("ansible_check_mode")
-    drains_first = planned.drain and runs_now and _drains_first(variables)
+    drains_first = planned.drain and runs_now and _drains_first(run, variables)
     stops_soon = not (waits or tries_scratch_node or reboot or before_hook or drains_first)
     noted_parts = UnfinishedStep.from_line(run.own.state.unfinished_step).parts
     own_parts = _parts(after_hook, waits_for_balancer)
@@ -186,7 +187,7 @@ def _starts_keeper(run: RunState, planned: Step, variables: Variables) -> bool:
         return False
     # A successor with the old id is cut off until the others restart (docs/product.md 2). Only a
     # graceful run, which moves instances there, delays that.
-    takes_instances = run.plan.change == "replace" and bool(value_of("aether_graceful", variables))
+    takes_instances = run.plan.change == "replace" and _has_drains(run, variables)
     return planned.action == "join" and (planned.new or takes_instances)
 
 
@@ -206,8 +207,19 @@ def _tries_scratch_node(planned: Step, variables: Variables) -> bool:
     return is_replaced and bool(value_of("aether_scratch_node", variables))
 
 
+def _has_drains(run: RunState, variables: Variables) -> bool:
+    return is_graceful(variables) and not run.plan.skips_drains
+
+
+def _may_be_graceful(run: RunState, planned: Step) -> bool:
+    """A restart after the plan's steps may meet slices that were restored meanwhile."""
+    follows_steps = planned.action == "restart" and not planned.count
+    is_ruled_out = run.plan.skips_drains and not follows_steps
+    return planned.action != "form" and _gets_traffic(run) and not is_ruled_out
+
+
 def _graceful(variables: Variables) -> Graceful | None:
-    if variables.get("ansible_check_mode") or not value_of("aether_graceful", variables):
+    if variables.get("ansible_check_mode") or not is_graceful(variables):
         return None
     has_keeper = value_of("aether_keeper", variables)
     return Graceful(
@@ -219,10 +231,10 @@ def _graceful(variables: Variables) -> Graceful | None:
     )
 
 
-def _drains_first(variables: Variables) -> bool:
+def _drains_first(run: RunState, variables: Variables) -> bool:
     drain = value_of("aether_drain", variables)
-    if drain == "when_possible":  # a graceful step does that by itself
-        return not value_of("aether_graceful", variables)
+    if drain == "when_possible":  # a graceful step does that by itself, if the API can scale slices
+        return run.plan.api == "runbook" or not _has_drains(run, variables)
     return bool(drain == "always")
 
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from ..hosts.former_ports import former_ports
 from ..hosts.inventory_jar import jar_problem
 from ..inventory.cluster import Inventory, cluster_name, members_of
+from ..inventory.graceful import is_graceful
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
 from ..run_state import HostResults, RegisteredPlan, RunState
@@ -74,7 +75,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     confirmation = _confirmation(plan, variables, cluster)
     asks = bool(confirmation) and not value_of("aether_yes", variables)
     changes_port = bool(plan.steps and former_ports(inventory, inventory.hosts))
-    needs_keepers = has_keys or changes_port or value_of("aether_graceful", variables)
+    needs_keepers = has_keys or changes_port or (is_graceful(variables) and not plan.skips_drains)
     own_steps = [step for step in plan.steps if step.host == variables.host]
     starts_node = any(step.action != "stop" for step in own_steps)
     copying = next((step for step in own_steps if step.release_from), None)

@@ -12,7 +12,6 @@
     slice_instances: "{{ aether__plan.plan.slice_instances }}"
     leaving: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
     most_instances: "{{ aether__plan.plan.steps[0].most_instances }}"
-    allow_lost_routes: "{{ lookup('pragmatica.aether._variable', 'aether_allow_lost_routes') }}"
   run_once: true
   register: aether__room
 

@@ -21,6 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.build_step i
 from support.plays.planned_runs import THREE, run_with
 
 GRACEFUL = {"aether_graceful": "yes"}
+PLAIN = {"aether_graceful": False}
 HOOK = {"aether_after_member": "hook.yml"}
 BOTH = {**GRACEFUL, **HOOK}
 
@@ -31,7 +32,7 @@ def planned(node="n2", action="restart"):
 
 
 def built(variables, action="restart", **run):
-    return build_step(run_with(**run), planned(action=action), variables)
+    return build_step(run_with(**run), planned(action=action), {**PLAIN, **variables})
 
 
 @pytest.mark.parametrize(
@@ -87,7 +88,7 @@ def test_a_run_without_the_hook_keeps_its_note():
     assert built(GRACEFUL, note=note).unfinished_at_end == "restart after-hook"
     rest = build_rest_of_step(run_with(note=note), GRACEFUL)
     assert rest.unfinished_at_end == "restart after-hook"
-    assert build_rest_of_step(run_with(note=note), {}) is None
+    assert build_rest_of_step(run_with(note=note), PLAIN) is None
 
 
 @pytest.mark.parametrize(
@@ -119,7 +120,7 @@ def test_every_change_but_site_waits_for_the_balancer_first(change, waits):
     [
         ("add", True, GRACEFUL, True),
         ("replace", False, GRACEFUL, True),
-        ("replace", False, {}, False),
+        ("replace", False, PLAIN, False),
         ("start", False, GRACEFUL, False),
         ("add", True, {**GRACEFUL, "aether_keeper": False}, False),
         ("add", True, {**GRACEFUL, "ansible_check_mode": True}, False),
@@ -196,3 +197,19 @@ def test_a_condition_of_the_tasks_needs_each_of_its_parts(condition, fields, exc
 def test_only_a_required_drain_fails_the_step(drain, is_required):
     step = built({"aether_drain": drain})
     assert (step.drains_first, step.requires_drain) == (True, is_required)
+
+
+@pytest.mark.parametrize(
+    ("variables", "plan", "is_graceful", "drains_first"),
+    [
+        ({}, {}, True, False),
+        ({}, {"skips_drains": True}, False, False),
+        ({"aether_drain": "always"}, {}, True, True),
+        ({"aether_drain": "when_possible"}, {}, True, False),
+        ({"aether_drain": "when_possible"}, {"api": "runbook"}, True, True),
+        ({"aether_drain": "when_possible"}, {"skips_drains": True}, False, True),
+    ],
+)
+def test_a_step_is_graceful_by_default(variables, plan, is_graceful, drains_first):
+    step = build_step(run_with(**plan), replace(planned(), count=3), variables)
+    assert (step.graceful is not None, step.drains_first) == (is_graceful, drains_first)

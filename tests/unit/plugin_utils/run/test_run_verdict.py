@@ -20,6 +20,7 @@ PLAN = {
 NO_STEPS = {**PLAN, "steps": []}
 DRY_RUN = {"ansible_check_mode": True}
 GRACEFUL = {"aether_graceful": True}
+PLAIN = {"aether_graceful": False}
 LEFT = {"members": ["n1", "n2"], "msg": "The window has closed."}
 STUCK = {"restart": ["n2", "n3"]}
 LOST = {"problems": ["n2 lacks GET /cart."]}
@@ -70,7 +71,7 @@ def test_a_member_that_was_left_out_is_named():
 @pytest.mark.parametrize(
     ("plan", "variables", "health", "graceful", "plain"),
     [
-        (PLAN, {}, STUCK, [], ["n2", "n3"]),
+        (PLAN, PLAIN, STUCK, [], ["n2", "n3"]),
         (PLAN, GRACEFUL, STUCK, ["n2"], []),
         (PLAN, GRACEFUL, {"failure": STUCK}, [], ["n2", "n3"]),
         (PLAN, {}, {}, [], []),
@@ -111,7 +112,7 @@ def test_lost_routes_fail_unless_a_dry_run_would_repair(plan, variables, routes,
 @pytest.mark.parametrize(
     ("plan", "variables", "expected"),
     [
-        (PLAN, {}, (True, False, 3)),
+        (PLAN, PLAIN, (True, False, 3)),
         (PLAN, GRACEFUL, (True, True, 3)),
         (PLAN, DRY_RUN, (False, False, None)),
         (NO_STEPS, GRACEFUL, (False, False, 3)),

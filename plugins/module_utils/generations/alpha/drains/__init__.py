@@ -13,9 +13,8 @@ Decisions:
   show the node empty. The best-effort policy asks only the node, so that a stale entry cannot hold
   up a change.
 * A graceful removal makes its room before the first step (removal_room.py), because a safe unload
-  can need free members, and the last step has none. It fails there, unless it has begun already, or
-  has moved instances: a move can leave a stale entry on the last free member, and only the restarts
-  remove that. A member that leaves is drained only if a route depends on that: it loses its
-  address, so the playbook must plan again. The emptiest member restarts first, so an instance
-  mostly moves once.
+  can need free members, and the last step has none. If that fails, the removal continues, because
+  it would be no safer without drains. A member that leaves is drained only if a route depends on
+  that: it loses its address, so the playbook must plan again. The emptiest member restarts first,
+  so an instance mostly moves once.
 """

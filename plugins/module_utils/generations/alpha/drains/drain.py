@@ -312,8 +312,7 @@ class Drain:
         layout = self.look.layout
         wanted = {**layout.targets, **wanted_counts(self.owner.extras())}
         members = len(layout.on_duty | {self.node})
-        is_step = not self.params["hold"]
-        return safe_way(self.owner.routing, wanted, counts, members, singletons, is_step)
+        return safe_way(self.owner.routing, wanted, counts, members, singletons)
 
     def _protect_routes(self) -> None:
         if self.check_mode:

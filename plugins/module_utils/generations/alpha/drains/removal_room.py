@@ -10,76 +10,46 @@ its member with the instances on it.
 The unloads make the route tables forget members. A step moves the instances of such a member when
 it needs them, but it may not drain most of those that leave (leaving.py). It would have to start an
 extra instance, and the next step would lower that count again. So those members are drained here.
-That only saves moves, so its failure does not end the removal.
+
+Without the room, the removal continues, as its plan has announced (undrained_stops.py).
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
 
 from ....api.client import EndpointTrouble
 from ....basics.errors import AetherError
-from ....cluster.count_rule import describe_changes
 from ....cluster.extra_instances import wanted_counts
 from ....cluster.serving_capacity import Room
 from ....operations.best_effort import best_effort
 from ....operations.session import Session
 from ..instances.owner import Leeway, owner_of
 from ..order.leaving import dialled_by
-from . import drain
 from .room import make_room
 
 MOVES_WITHIN = 1800.0  # seconds; half of the time for which a change holds the lock
-ADVICE = (
-    "First lower these counts with the playbook scale_slices, which may restart a member for it:"
-    " {}. To accept that members may stop without a drain, add -e aether_allow_lost_routes=true."
-)
 
 
 def make_room_for_removal(session: Session, room: Room) -> set[str]:
     """Reach the counts of the tightest step. Returns the leaving members that were drained for it.
 
     Such a member has lost its address, so the steps need another order (leaving.py).
-    Raises AetherError if the room is required and cannot be made, after restoring the counts.
     """
     owner = owner_of(session)
     leeway = Leeway(reserve=room.leaving, predicts_unloads=True, seconds=MOVES_WITHIN)
     before = {**session.last.layout.targets, **wanted_counts(owner.extras())}
     staying = sorted(set(session.last.ids).difference(room.leaving))
     afterwards = {a: min(room.wanted.get(a, count), len(staying)) for a, count in before.items()}
-    running = session.last.layout.targets
-    counts = room.counts(running)
+    counts = room.counts(session.last.layout.targets)
     # The end of a note puts its member on duty, which must not hit one that is drained on purpose.
     noted_for = min(session.last.layout.on_duty.intersection(staying), default=staying[0])
-    note = partial(owner.debts.note, noted_for)
+    note = partial(owner.debts.note, noted_for, afterwards=afterwards)
     try:
-        make_room(owner, counts, partial(note, afterwards=afterwards), leeway)
-        if room.is_required:  # all members run, so the new plan can afford another restart
+        make_room(owner, counts, note, leeway)
+        if room.is_untouched:  # all members run, so the new plan can afford another restart
             with best_effort(session, "announce the instances of the members that leave"):
                 owner.announce_instances_on(dialled_by(staying, room.leaving), MOVES_WITHIN)
     except (AetherError, EndpointTrouble) as error:
-        reason = f"No room could be made for the drains. {error}"
-        kind = error.kind if isinstance(error, AetherError) else "no_member_answers"
-        # Drains often leave stale entries on the free members. Only the steps' restarts end that.
-        is_stuck_half_way = kind == "routes_at_risk" and bool(owner.drained)
-        if room.is_required and not is_stuck_half_way:
-            outcome = _restore(session, partial(note, counts, afterwards=before))
-            advice = "Run the playbook again."
-            if kind == "routes_at_risk":
-                advice = ADVICE.format(describe_changes(running, counts))
-            raise AetherError(
-                kind, f"{reason} No member has stopped. {outcome} {advice}"
-            ) from error
-        session.say(f"{reason} Each step tries that again.")
+        session.say(f"No room could be made for the drains. {error} Each step tries that again.")
     return owner.drained.intersection(room.leaving)
-
-
-def _restore(session: Session, note_previous_counts: Callable[[], object]) -> str:
-    """Bring back the counts of the cluster that keeps its size, and say how that went."""
-    try:
-        note_previous_counts()
-        drain.settle(session)
-    except (AetherError, EndpointTrouble) as error:
-        return f"The instance counts stay lowered until the next playbook: {error}"
-    return "The instance counts are restored."

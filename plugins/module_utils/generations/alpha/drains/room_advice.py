@@ -31,12 +31,10 @@ def safe_way(
     lowered: Mapping[str, int],
     members: int,
     singletons: Collection[str],
-    is_step: bool,
 ) -> str:
     """Say how to reach the ``lowered`` counts without losing a route. Empty if nothing is certain.
 
     ``wanted``: the counts without extra instances. ``singletons``: those that may not run twice.
-    ``is_step``: the drain is part of a playbook, so that of a restart could fail in the same way.
     """
     routed = {artifact: wanted[artifact] for artifact in routing.routes}
     unloads = sum(count > lowered.get(artifact, count) for artifact, count in routed.items())
@@ -45,7 +43,7 @@ def safe_way(
     if unloads >= known_on:
         return ""
     needs_restart = any(map(routing.forgotten_hosts, routed))
-    restart = "the playbook rolling_restart" + (" -e aether_drain=never" if is_step else "")
+    restart = "the playbook rolling_restart -e aether_drain=never"  # drains forget hosts again
     if singletons:
         sentence = RESTART_AND_CONSENT if needs_restart else CONSENT
         return sentence.format(singletons=names(singletons), restart=restart)

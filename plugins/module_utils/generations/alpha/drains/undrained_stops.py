@@ -52,21 +52,24 @@ def undrained_stops(
             stops[step.node] = True
         elif not is_sure_to_lower(planner, counts):
             stops.setdefault(step.node, False)
-    if _may_lack_room(look, steps, hosts, tables):
+    if _may_lack_room(look, steps, tables):
         for step in steps:
             if step.drain and step.node not in must_drain:
                 stops.setdefault(step.node, False)
     return stops
 
 
-def _may_lack_room(
-    look: Look, steps: Sequence[Step], hosts: Sequence[Host], tables: RouteTables
-) -> bool:
-    """Tell whether a removal may fail to lower the counts before its first step, and continue."""
+def _may_lack_room(look: Look, steps: Sequence[Step], tables: RouteTables) -> bool:
+    """Tell whether a removal may fail to lower the counts before its first step."""
     most = steps[0].most_instances if steps else 0
     counts = {artifact: most for artifact, count in look.layout.targets.items() if 0 < most < count}
-    continues = any(host.allows_lost_routes for host in hosts) or not look.holds("complete")
-    return bool(counts) and continues and not _is_harmless(tables.planner(), counts)
+    if not counts or _is_harmless(tables.planner(), counts):
+        return False
+    if not look.holds("complete"):
+        return True
+    # With a free member, a move can announce the instances that an unload has made unknown.
+    is_crowded = any(count >= len(look.layout.on_duty) for count in look.layout.targets.values())
+    return is_crowded and not _always_lowers(tables.planner(), counts)
 
 
 def _lower_counts(look: Look, steps: Sequence[Step]) -> Iterator[tuple[Step, dict[str, int]]]:

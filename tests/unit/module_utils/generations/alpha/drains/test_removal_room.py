@@ -197,35 +197,16 @@ def test_a_removal_that_is_killed_ends_with_the_counts_of_the_inventory(
 
 
 @slow
-def test_without_room_no_member_stops_unless_that_is_allowed(five):
+def test_without_room_the_plan_says_so_and_the_removal_goes_on(five):
     """Each slice runs everywhere, and each unload costs all of them another known host."""
     names = ("cart", "mail", "news", "pay", "stock", "tax")
     plays = five(names=names, instances=5, unloads="cart=n1 mail=n2 news=n3 pay=n4 stock=n5")
-    with pytest.raises(AetherError, match=r"counts are restored.*aether_allow_lost_routes"):
-        plays.run(REMOVE)
-    assert plays.seen == []
-    plays.assert_whole(5)
-    room = {"leaving": ["n5", "n4"], "most_instances": 2, **plays.counts}
-    assert max(plays.task(counts, allow_lost_routes=True, **room)["diff"]["after"].values()) > 2
-
-
-@slow
-def test_the_counts_that_a_refused_removal_names_let_it_begin(five):
-    names = ("cart", "mail", "news", "pay", "stock", "tax")
-    plays = five(names=names, instances=5, unloads="cart=n1 mail=n2 news=n3 pay=n4 stock=n5")
-    with pytest.raises(AetherError, match=r"scale_slices.*: 6 slices 5 -> 2\. "):
-        plays.run(REMOVE)
-    plays.counts = {"slice_instances": "2"}
-    for _restart in range(12):  # as scale_slices.yml does with aether_graceful
-        try:
-            plays.scale_slices()
-            break
-        except AetherError as error:
-            plays.step({"node": error.data["restart"]})
-    plays.undrained.clear()
+    removal = {"change": "remove", "remove": ["n5", "n4"], "allow_overload": True}
+    summary = plays.task(plan_info, hosts=plays.hosts(), **removal, **plays.counts)["msg"]
+    assert "may stop without a drain" in summary
     plays.run(REMOVE)
-    assert plays.undrained == []
-    plays.assert_whole(2)
+    assert plays.cluster.running() == ["n1", "n2", "n3"]
+    plays.assert_whole(3)
 
 
 @slow

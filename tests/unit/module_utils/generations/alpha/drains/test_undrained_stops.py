@@ -70,16 +70,14 @@ def test_five_members_have_room_for_each_drain(tmp_path):
 
 
 def test_a_removal_has_its_room_before_the_first_step(tmp_path):
-    with readme_plays(tmp_path, size=5, share="100%") as plays:
-        plays.cluster.lose_routes()
+    with readme_plays(tmp_path, size=5) as plays:
         plays.change("remove", dry=True, remove=["n5", "n4"])
         assert planned_undrained(plays.last.summary) == (set(), set())
 
 
-def test_a_removal_that_may_lose_routes_promises_no_drain(tmp_path, monkeypatch):
+def test_a_removal_that_may_lack_room_promises_no_drain(tmp_path):
     with readme_plays(tmp_path) as plays:
-        hosts = [{**host, "allows_lost_routes": True} for host in plays.hosts()]
-        monkeypatch.setattr(plays, "hosts", lambda: hosts)
+        deploy_beside_shop(plays, posts=3, tax=3)
         plays.change("remove", dry=True, remove=["n3"], allow_even=True, allow_small=True)
         assert planned_undrained(plays.last.summary).may == {"n1", "n2", "n3"}
 
