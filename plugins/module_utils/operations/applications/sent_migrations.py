@@ -23,7 +23,7 @@ def read_sent(session: Session, sections: Collection[str]) -> Files:
     sent = {}
     for section in sections:
         with suppress(ValueError, TypeError):
-            sent[section] = dict(json.loads(notes.get(_key(section))))
+            sent[section] = dict(json.loads(notes.get(_key(section), "")))
     return sent
 
 
