@@ -13,13 +13,15 @@ from __future__ import annotations
 import traceback
 from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext
+from functools import partial
 from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback
 
 from .api.connection import CONNECTION_SPEC, environment_name
-from .api.redaction import scrubbed, to_show
+from .api.redaction import query_secrets, scrubbed, to_show, without_query
 from .api.request_log import VERBOSITY, showing_requests
+from .api.untrusted import Cleaner
 from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
 from .generations.session import Session
@@ -78,15 +80,18 @@ def run_operation(
 
     ``around``: a context in which it runs. ``more``: for the session.
     """
-    show = BriefProgress(lambda line: progress(to_show(line))) if progress else None
+    # Secrets go before a text is shortened, which could cut one in two.
+    shown = partial(to_show, cleaner=Cleaner.of_connection(params))
+    brief_progress = BriefProgress(progress) if progress else None
+    show = (lambda line: brief_progress(shown(line))) if brief_progress else None
     try:
         if not needs_cluster(operation):
             return dict(operation.run(params, Session))
         with Session(params, check_mode, show, **more) as session, around(session):
-            result = to_show(brief(operation.run(params, session)))
+            result = brief(shown(operation.run(params, session)))
             return {**result, "endpoints": [str(e) for e in session.endpoints]}
     except AetherError as error:
-        return {**to_show(brief(failure(error))), "failed": True}
+        return {**brief(shown(failure(error))), "failed": True}
 
 
 class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
@@ -103,6 +108,11 @@ class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
         """Give bad options the same code as on the controller."""
         refusal = bad_options(self._operation, [msg]) if self._is_validating else {}
         super().fail_json(**{"msg": msg, **result, **refusal})
+
+    def log(self, msg: str, log_args: Data | None = None) -> None:
+        """Write to the host's journal, as Ansible does with each task's options."""
+        tokens = list(query_secrets(self.params.get("check_path") or ""))
+        super().log(scrubbed(msg, tokens), scrubbed(log_args, tokens))
 
     @property
     def logs_requests(self) -> bool:
@@ -129,6 +139,8 @@ def run_module(operation: Any) -> None:
     if request_log:
         result["request_log"] = request_log
     result = scrubbed(result, secrets_to_hide(module.no_log_values, module.params))
+    if module.params.get("check_path"):  # Ansible adds the options to the result
+        module.params["check_path"] = without_query(module.params["check_path"])
     for warning in result.pop("warnings", ()):
         module.warn(warning)
     (module.fail_json if result.pop("failed", False) else module.exit_json)(**result)

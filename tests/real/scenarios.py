@@ -17,6 +17,7 @@ from typing import List
 
 import applications
 import calm
+import exact_values
 import graceful
 import growing
 import judge
@@ -115,7 +116,8 @@ def full_restart(cluster: Cluster) -> None:
     """stop three nodes at once, and start them again with the saved state"""
     cluster.prepare(3)
     options = (*save_options(cluster), "-e", "aether_yes=true")
-    cluster.measure("`full_restart`: 3", "full_restart", cluster.members, *options)
+    with exact_values.kept_overrides(cluster):
+        cluster.measure("`full_restart`: 3", "full_restart", cluster.members, *options)
 
 
 def majority_returns(cluster: Cluster) -> None:

@@ -11,8 +11,8 @@ repeated after network errors and from overloaded nodes. A write that ends with 
 been applied (docs/product.md 4), so it is repeated only after a read has shown that it had no
 effect.
 
-Answers are untrusted. Each has a deadline and a maximum size, and is cleaned before other code uses
-it (``deadlines.py``, ``untrusted.py``).
+Answers are untrusted. Each has a deadline and a maximum size. Its document is exact, and what a
+message quotes of it is cleaned (``deadlines.py``, ``untrusted.py``).
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ import time
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Callable
 from weakref import WeakSet
 
@@ -43,7 +43,7 @@ from .request_log import Request, log_request
 from .routing import Way, current_way
 from .standard_http import StandardConnections
 from .tls import tls_context, tls_trouble
-from .untrusted import Cleaner
+from .untrusted import Cleaner, parse_answer
 
 OLDEST_HTTPX, TOO_NEW_HTTPX = [0, 23], [1, 0]  # httpx 1 has no HTTPTransport
 # httpx does without its command line, whose libraries take longer to load than httpx itself.
@@ -103,6 +103,7 @@ class Answer:
     ``text``: the start of such an answer. ``data``: as it came.
     ``certificate``: the first and last moment of the one that was shown, in seconds since 1970;
     None without TLS, and where it was not verified. ``request_id``: as the node has made it.
+    ``cleaner``: for the parts of the document that people get to read.
     """
 
     status: int
@@ -111,10 +112,12 @@ class Answer:
     data: bytes = b""
     certificate: tuple[float, float] | None = None
     request_id: str = ""
+    cleaner: Cleaner = field(default_factory=Cleaner, compare=False, repr=False)
 
     def get(self, name: str) -> Any:
-        """A field of the document. None if it is missing, or if the document is no object."""
-        return self.document.get(name) if isinstance(self.document, dict) else None
+        """A field of the document, for a message. None if the document has no such field."""
+        value = self.document.get(name) if isinstance(self.document, dict) else None
+        return self.cleaner.document(value)
 
     @property
     def error(self) -> str:
@@ -122,8 +125,10 @@ class Answer:
         text = self.get("error") or self.status >= 400 and self.get("detail")
         if text:
             return str(text)[:LONGEST_SENTENCE]
-        said = json.dumps(self.document) if self.document else self.text.strip()
-        return said[:LONGEST_SENTENCE] if self.status >= 400 else ""
+        if self.status < 400:
+            return ""
+        document = self.cleaner.document(self.document)
+        return (json.dumps(document) if document else self.text.strip())[:LONGEST_SENTENCE]
 
 
 class NoConnection(EndpointTrouble):
@@ -174,7 +179,7 @@ class Client:
         secret = tls.get("cluster_secret") or ""
         self._admin_key = admin_key(secret) if secret and not api_key else ""
         self._may_use_admin_key = False
-        self._cleaner = Cleaner([api_key, secret, self._admin_key])
+        self.cleaner = Cleaner.of_connection({"api_key": api_key, **tls})
         self._headers = {"Accept": "application/json", "Accept-Encoding": "identity"}
         if api_key:
             if not (api_key.isascii() and api_key.isprintable()):
@@ -359,16 +364,18 @@ class Client:
             raise EndpointTrouble("not_aether", text % (url, path, most))
         document, text = None, ""
         try:
-            document = self._cleaner.document(data) if data else None
+            document = parse_answer(data) if data else None
         except ValueError:
-            text = self._cleaner.text(data[:MAX_REFUSAL].decode("utf-8", "replace"))
+            text = self.cleaner.text(data[:MAX_REFUSAL].decode("utf-8", "replace"))
         text = text[:LONGEST_SENTENCE]
         validity = _validity(response.certificate)
-        return Answer(response.status, document, text, data, validity, response.request_id)
+        return Answer(
+            response.status, document, text, data, validity, response.request_id, self.cleaner
+        )
 
     def _log(self, endpoint: Endpoint, method: str, path: str, outcome: str, begun: float) -> None:
         """Log a request without its query, which may have an application's token."""
-        shown_path = self._cleaner.text(path.partition("?")[0])
+        shown_path = self.cleaner.text(path.partition("?")[0])
         request = Request(endpoint.name or endpoint.url, method, shown_path, outcome)
         log_request(request, time.monotonic() - begun)
 
@@ -411,7 +418,7 @@ class Client:
             )
             return EndpointTrouble("hanging", text % (url, path, max(read, round(seconds))))
         # Parts of the answer may be in it.
-        said = self._cleaner.text(str(error))[:200]
+        said = self.cleaner.text(str(error))[:200]
         meaning = tls_trouble(endpoint, said, connect, error.is_cut, self.way)
         if meaning:
             return EndpointTrouble("tls", "No secure connection to %s: %s." % (url, meaning))

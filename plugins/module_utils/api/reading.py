@@ -7,11 +7,15 @@
 A wrong type raises EndpointTrouble, so a member with wrong answers counts as unreadable. Unknown
 fields are ignored. Missing ones have a default, because the product omits empty values
 (docs/product.md 4).
+
+Read a string with ``exact`` if it is saved or sent back, with ``text`` if it is a keyword or a
+label, and with ``sentence`` if a message quotes it.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any, Callable, NamedTuple
 from urllib.parse import quote
 
@@ -19,6 +23,7 @@ from ..basics.errors import Data
 from ..basics.names import LONGEST, is_artifact, is_node_id
 from .client import LONGEST_SENTENCE, Answer, Client, refusal
 from .endpoints import Endpoint, EndpointTrouble
+from .untrusted import Cleaner, printable
 
 Entries = list[Data]
 MOST = 1_000  # slices, or instances of one; far above real clusters
@@ -51,15 +56,23 @@ class Fields:
     ``source``: the endpoint with the path, ``field``: the place in its answer, for messages.
     """
 
-    def __init__(self, document: Any, source: str, field: str = ""):
+    def __init__(self, document: Any, source: str, field: str = "", cleaner: Cleaner | None = None):
         self.source, self.field = source, field
+        self.cleaner = cleaner or Cleaner()
         self.plain: Data = self._check(document, OBJECT)
 
     def unfit(self, wanted: str, name: str = "") -> EndpointTrouble:
         """``name``: of a field that is inside."""
-        field = ".".join(filter(None, (self.field, name)))[:LONGEST] or "the answer"
+        field = self.cleaner.text(self._path_of(name))[:LONGEST] or "the answer"
         text = "%s with wrong data: %s is not %s." % (self.source, field, wanted)
         return EndpointTrouble("not_aether", text)
+
+    def _path_of(self, name: str) -> str:
+        return ".".join(filter(None, (self.field, name)))
+
+    def shown(self) -> Data:
+        """Return the whole object for a result."""
+        return dict(self.cleaner.document(self.plain))
 
     def _check(self, value: Any, form: Form, name: str = "") -> Any:
         """The value. Raises EndpointTrouble if it has another form."""
@@ -78,16 +91,20 @@ class Fields:
         return self._check(self.plain.get(name), form, name)
 
     def pick(self, form: Form, **names: str) -> Data:
-        """Some fields with other names. None for those that are missing."""
-        return {name: self.get(field, form) for name, field in names.items()}
+        """Some fields with other names, for a result. None for those that are missing."""
+        return {name: self.cleaner.document(self.get(field, form)) for name, field in names.items()}
+
+    def exact(self, name: str) -> str:
+        """Return a string as the member has it. Empty if it is missing."""
+        return self.get(name, TEXT) or ""
 
     def text(self, name: str, default: str | None = "") -> Any:
         value = self.get(name, TEXT)
-        return default if value is None else value
+        return default if value is None else printable(value)
 
     def sentence(self, name: str) -> str:
         """A text for people, or the name of a state."""
-        return str(self.text(name))[:LONGEST_SENTENCE]
+        return self.cleaner.text(self.exact(name))[:LONGEST_SENTENCE]
 
     def number(self, name: str) -> float | None:
         return self.get(name, NUMBER)
@@ -115,7 +132,7 @@ class Fields:
         return self._inside(self.get(name, OBJECT) or {}, name)
 
     def _inside(self, value: Any, name: str) -> Fields:
-        return Fields(value, self.source, ".".join(filter(None, (self.field, name))))
+        return Fields(value, self.source, self._path_of(name), self.cleaner)
 
     def objects(self, name: str, most: int = MOST) -> list[Fields]:
         entries = enumerate(self.entries(name, most=most))
@@ -127,15 +144,15 @@ class Fields:
             yield name, self.inner(name)
 
     def names(self) -> list[str]:
-        """The keys of the object, which must be valid names."""
-        if len(self.plain) > MOST or not all(0 < len(name) <= LONGEST for name in self.plain):
+        """The keys of the object, as the member has them."""
+        if len(self.plain) > MOST or "" in self.plain:
             raise self.unfit("a map of names")
         return list(self.plain)
 
 
 def fields(answer: Answer, endpoint: Endpoint, path: str) -> Fields:
     """The answer as one object. Raises EndpointTrouble if it is not an object."""
-    return Fields(answer.document, "%s answers %s" % (endpoint.url, path))
+    return Fields(answer.document, f"{endpoint.url} answers {path}", cleaner=answer.cleaner)
 
 
 def read(client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
@@ -145,8 +162,9 @@ def read(client: Client, endpoint: Endpoint, path: str, **options: Any) -> Field
 
 def read_list(client: Client, endpoint: Endpoint, path: str, most: int = MOST) -> list[Fields]:
     """The objects of an answer that is a list."""
-    document = {"list": client.read(endpoint, path).document}
-    return Fields(document, "%s answers %s" % (endpoint.url, path)).objects("list", most)
+    answer = client.read(endpoint, path)
+    wrapped = replace(answer, document={"list": answer.document})
+    return fields(wrapped, endpoint, path).objects("list", most)
 
 
 def known(client: Client, endpoint: Endpoint, path: str, absent: str) -> Fields | None:

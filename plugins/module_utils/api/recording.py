@@ -16,6 +16,7 @@ from ..basics.errors import Data
 from .client import LONGEST_SENTENCE, MAX_ANSWER, Answer, Client
 from .endpoints import Endpoint, EndpointTrouble
 from .loopback import send
+from .untrusted import parse_answer
 
 LONGEST_ANSWER = 20_000  # bytes; of a longer one, only the beginning is noted
 
@@ -54,14 +55,14 @@ class RecordingClient(Client):
             is_down = isinstance(error, (ConnectionError, HTTPException))
             text = "%s does not answer %s: %r" % (endpoint.name, path, error)
             raise EndpointTrouble("down" if is_down else "hanging", text) from None
-        document, text = None, self._cleaner.text(data[:LONGEST_ANSWER].decode("utf-8", "replace"))
+        document, text = None, self.cleaner.text(data[:LONGEST_ANSWER].decode("utf-8", "replace"))
         try:
-            document = self._cleaner.document(data)
+            document = parse_answer(data)
         except ValueError:
             self._note(request, status, text)
             return Answer(status, None, text[:LONGEST_SENTENCE], data)
         self._note(request, status, text if len(data) > LONGEST_ANSWER else document)
-        return Answer(status, document, "", data)
+        return Answer(status, document, "", data, cleaner=self.cleaner)
 
     def exchange(
         self,

@@ -17,7 +17,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Callable
 from urllib.parse import quote, quote_plus, unquote, unquote_plus
 
-from .untrusted import HIDDEN, Cleaner
+from .untrusted import HIDDEN, Cleaner, printable, without_controls
 
 SHORTEST = 8  # a shorter value may be part of a name
 SHORTEST_NAMED = 4  # for a value whose name says that it is a secret
@@ -204,12 +204,19 @@ def replaced(value: Any, replace: Callable[[Any], Any]) -> Any:
     return replace(value)
 
 
-def to_show(value: Any) -> Any:
-    """Plain data without passwords in URLs.
+def to_show(value: Any, cleaner: Cleaner | None = None) -> Any:
+    """Return a task's output without terminal controls, URL passwords and the cleaner's secrets.
 
     Sentences about a setting stay, which may look like one: "api_key: give it".
     """
-    return replaced(value, lambda v: _without_url_passwords(v) if isinstance(v, str) else v)
+    hide = (cleaner or Cleaner()).without_secrets
+
+    def shown(text: Any) -> Any:
+        if not isinstance(text, str):
+            return text
+        return without_controls(_without_url_passwords(hide(text)))
+
+    return replaced(value, shown)
 
 
 def _without_url_passwords(text: str) -> str:
@@ -228,8 +235,7 @@ class Redactor:
     def text(self, text: str) -> str:
         text = _PRIVATE_KEY.sub(HIDDEN, self._known.sub(HIDDEN, text))
         lines = without_queries(text).splitlines()
-        clean = Cleaner().text
-        return "\n".join(clean(without_credentials(line).expandtabs(4)) for line in lines)
+        return "\n".join(printable(without_credentials(line).expandtabs(4)) for line in lines)
 
     def document(self, value: Any) -> Any:
         """Plain data, with every text in it redacted."""

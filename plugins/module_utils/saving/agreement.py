@@ -117,7 +117,8 @@ def joined(told: Mapping[str, Overrides], earlier: Overrides) -> Overrides:
         value, times = Counter(values).most_common(1)[0]
         if key in earlier and earlier[key] in values:
             value, times = earlier[key], len(told)
-        if len(values) == len(told) and times > len(told) / 2:
+        # A key that itself begins like that of one node keeps its name only behind a real prefix.
+        if len(values) == len(told) and times > len(told) / 2 and not node_of(key)[0]:
             common[key] = value
     own = {
         "node/%s/%s" % (member, key): value

@@ -13,6 +13,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable, NamedTuple
 
+from ..api.untrusted import printable
 from ..basics.names import base, version_of
 from ..cluster.report import short
 from .state import Kept, State, Thresholds, dormant, is_same, is_version_of
@@ -92,7 +93,7 @@ class Difference:
         stays = name not in saved and kind in ("level", "override", "blueprint", "pause")
         why = "%s %s: %s, not %s" % (title, name, *values)
         steps = self.newer if is_newer else self.missing
-        steps.append(Step(kind, name, saved.get(name), why, stays))
+        steps.append(Step(kind, name, saved.get(name), printable(why), stays))
 
     def steps(self, with_newer: bool = True) -> list[Step]:
         """What to send to restore the saved state, in this order."""
@@ -160,7 +161,7 @@ def overview(steps: Collection[Step]) -> list[str]:
     """Lists what these steps restore, in one line for each kind."""
     lines = []
     for kind, title in OVERVIEW_TITLES.items():
-        names = dict.fromkeys(_short_name(step) for step in steps if step.kind == kind)
+        names = dict.fromkeys(printable(_short_name(step)) for step in steps if step.kind == kind)
         if names:
             is_counted = kind == "artifact" or len(names) > MOST_NAMES
             lines.append(f"- {title}: {len(names) if is_counted else ', '.join(names)}")

@@ -34,7 +34,12 @@ def fingerprint(state: State) -> dict[str, str]:
         parts[f"configuration override {key}"] = value
     for task in state.pauses:
         parts[PAUSE + task.name] = True
-    return {name: checksum(value) for name, value in parts.items()}
+    return {_escaped(name): checksum(value) for name, value in parts.items()}
+
+
+def _escaped(name: str) -> str:
+    """Spell a name so that it passes through a task's result, and differs from each other one."""
+    return name if name.isprintable() else repr(name)[1:-1]
 
 
 def paused_in(state: Fingerprint) -> set[Task]:

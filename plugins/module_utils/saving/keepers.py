@@ -70,7 +70,7 @@ def _read(members: Sequence[Endpoint], port: int, path: str) -> dict[str, Any]:
 
     def ask(endpoint: Endpoint) -> Any:
         try:
-            return client.read(endpoint, path, retries=0).document
+            return client.cleaner.document(client.read(endpoint, path, retries=0).document)
         except EndpointTrouble:
             return None
 

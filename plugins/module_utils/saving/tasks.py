@@ -10,6 +10,7 @@ import json
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
+from ..api.untrusted import printable
 from ..basics.names import base
 from ..cluster.report import short
 from .stored import fits
@@ -34,7 +35,7 @@ class Task(NamedTuple):
 
     @property
     def in_words(self) -> str:
-        return f"{self.method} of {short(self.artifact)}"
+        return f"{printable(self.method)} of {short(self.artifact)}"
 
 
 def as_note(tasks: Collection[Task]) -> str:

@@ -41,10 +41,11 @@ def _of_program():
 
 
 @contextlib.contextmanager
-def keeper_program(folder):
-    """The keeper as a module."""
-    before = {name: sys.modules.pop(name) for name in _of_program()}
-    lay_out_compiled(folder, "aether_keeper", "aether_keeper.py")
+def keeper_program(folder, lay_out=lay_out_compiled):
+    """The keeper as a module. Another ``lay_out`` gives that of an earlier release."""
+    names = {"aether_keeper", *_of_program()}.intersection(sys.modules)
+    before = {name: sys.modules.pop(name) for name in names}
+    lay_out(folder, "aether_keeper", "aether_keeper.py")
     sys.path.insert(0, str(folder))
     program = importlib.import_module("aether_keeper")
     sys.modules["aether.api.client"].HTTPX_ERROR = ImportError()  # as with python -S on a host

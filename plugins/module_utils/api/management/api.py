@@ -29,6 +29,7 @@ from ..reading import (
     Fields,
     read,
 )
+from ..untrusted import printable
 from .applications import Applications
 from .blueprints import Blueprints
 from .counters import CounterReads
@@ -127,7 +128,9 @@ class Api(Applications, Blueprints, CounterReads, Repository, Settings, ABC):
     def metrics(self, client: Client, endpoint: Endpoint) -> Entries:
         """Of all nodes."""
         found = read(client, endpoint, self.METRICS).inner("load").each()
-        return [{**_load(node, v), "heap_used": v.number("heap.used")} for node, v in found]
+        return [
+            {**_load(printable(node), v), "heap_used": v.number("heap.used")} for node, v in found
+        ]
 
     def samples(self, client: Client, endpoint: Endpoint, members: Sequence[str]) -> Samples | None:
         """Read the latest metrics of these members. None if no long history of them is kept."""
@@ -180,7 +183,7 @@ class Api(Applications, Blueprints, CounterReads, Repository, Settings, ABC):
         evidence = [
             *(("blueprint %s" % identity, "%d slices" % size) for identity, size in sizes.items()),
             *(
-                ("threshold %s" % metric, "%s/%s" % levels)
+                ("threshold %s" % printable(metric), "%s/%s" % levels)
                 for metric, levels in self.alert_levels(client, endpoint).items()
                 if DEFAULT_THRESHOLDS.get(metric) != levels
             ),

@@ -63,7 +63,10 @@ class Blueprints:
         if answer.status != 200:
             raise refusal(endpoint, path, answer)
         found = fields(answer, endpoint, path)
-        errors, warnings = (list(map(str, found.entries(name))) for name in ("errors", "warnings"))
+        errors, warnings = (
+            [found.cleaner.text(str(entry)) for entry in found.entries(name)]
+            for name in ("errors", "warnings")
+        )
         is_valid = errors or found.get("valid", FLAG)
         return errors if is_valid else ["The cluster refuses it without a reason."], warnings
 

@@ -27,7 +27,7 @@ class Events:
     HAS_ONE_LOG = False  # else each member has only its own events
 
     def events(self, client: Client, endpoint: Endpoint) -> Entries:
-        return [event.plain for event in self._events(client, endpoint)]
+        return [event.shown() for event in self._events(client, endpoint)]
 
     def _events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
         return read_list(client, endpoint, self.EVENTS + (since and "?since=" + since))
@@ -73,7 +73,7 @@ class Events:
             return Event(at, kind, blueprint=details.artifact(name))
         if kind in AUTOSCALED:
             return Event(at, kind, artifact=details.artifact("artifact"))
-        reason = short_reason(details.text("reason")) if kind == FAILED else ""
+        reason = short_reason(event.cleaner.text(details.exact("reason"))) if kind == FAILED else ""
         instance = details.artifact("artifact"), details.node("nodeId")
         return Event(at, kind, "", *instance, reason)
 

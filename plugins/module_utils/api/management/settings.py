@@ -14,6 +14,7 @@ from ..reading import (
     below,
     read,
 )
+from ..untrusted import printable
 
 # The leader adds such an override for each slice that becomes active.
 OWN_NOTE = "scaling-cooldown/"
@@ -47,7 +48,7 @@ class Settings:
     def levels(self, client: Client, endpoint: Endpoint) -> dict[str, str]:
         """Logger -> level, for the levels that were set."""
         found = read(client, endpoint, self.LEVELS)
-        return {name: found.text(name) for name in found.names()}
+        return {name: found.exact(name) for name in found.names()}
 
     def set_level(self, logger: str, level: str) -> Write:
         return "POST", self.LEVELS, {"logger": logger, "level": level}
@@ -61,7 +62,7 @@ class Settings:
         Without those of the product itself (docs/product.md 6).
         """
         found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
-        values = {key: found.text(key) for key in found.names()}
+        values = {key: found.exact(key) for key in found.names()}
         return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
 
     def keeps_overrides_for(self, node: str) -> bool:
@@ -86,7 +87,10 @@ class Settings:
 
     def thresholds(self, client: Client, endpoint: Endpoint) -> Entries:
         found = self.alert_levels(client, endpoint).items()
-        return [{"metric": m, "warning": low, "critical": high} for m, (low, high) in found]
+        return [
+            {"metric": printable(metric), "warning": low, "critical": high}
+            for metric, (low, high) in found
+        ]
 
     def set_threshold(self, metric: str, warning: float, critical: float) -> Write:
         """All three values are required."""
@@ -100,4 +104,4 @@ class Settings:
 def without_notes(shown: Fields) -> Fields:
     """The product's notes add up with each version, so they do not count for our limit of names."""
     kept = {key: value for key, value in shown.plain.items() if not key.startswith(OWN_NOTE)}
-    return Fields(kept, shown.source)
+    return Fields(kept, shown.source, cleaner=shown.cleaner)

@@ -221,7 +221,7 @@ class Rc4(Applications, Handlers):
 
     def alert_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
         return {
-            level.sentence("metric"): (
+            level.exact("metric"): (
                 level.need("warning", NUMBER),
                 level.need("critical", NUMBER),
             )
@@ -236,7 +236,7 @@ class Rc4(Applications, Handlers):
 
     def alerts(self, client: Client, endpoint: Endpoint) -> Data:
         found = read(client, endpoint, "/api/v1/alerts")
-        return {name: [a.plain for a in found.objects(name)] for name in ("active", "history")}
+        return {name: [a.shown() for a in found.objects(name)] for name in ("active", "history")}
 
     def _events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
         """With a ``timestamp``, and the member's name in ``details``, as operations read them."""

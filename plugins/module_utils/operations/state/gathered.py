@@ -20,6 +20,7 @@ from typing import Any
 
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.settings import DEFAULT_THRESHOLDS
+from ...api.untrusted import printable
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data
 from ...basics.findings import Finding
@@ -318,7 +319,7 @@ class Gathered:
             self.session,
             self.look,
             msg=text,
-            state=state if self.told else None,
+            state=self.session.client.cleaner.document(state) if self.told else None,
             members=list(self.agreed.members),
             others=list(self.agreed.others),
             tied=list(self.agreed.tied),
@@ -389,7 +390,7 @@ def losses(
                 "The API hides the value of the configuration override %s. Give it in"
                 " aether_overrides."
             )
-            yield Finding("override", text % key)
+            yield Finding("override", text % printable(key))
     for name, artifacts in asleep.items():
         text = (
             "The cluster does not run the slices %s of the blueprint %s, so the blueprint is not"

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from ...api.management.api import Api
+from ...api.untrusted import printable
 from ...basics.findings import Finding
 from ...saving.agreement import node_of
 from ...saving.state import State
@@ -19,7 +20,7 @@ def not_restorable(state: State, api: Api) -> list[Finding]:
         " into aether_config of that host, and remove it with aether_settings."
     )
     lost = [node_of(name) for name in sorted(lost_overrides(state, api))]
-    own = [Finding("node_override", text % (key, node)) for node, key in lost]
+    own = [Finding("node_override", printable(text % (key, node))) for node, key in lost]
     return [*too_few_instances(state, api), *own]
 
 

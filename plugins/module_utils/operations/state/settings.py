@@ -14,6 +14,7 @@ import re
 from typing import Any
 
 from ...api.client import Client, Endpoint, Write
+from ...api.untrusted import printable
 from ...basics.errors import Data, Options
 from ...basics.options import options
 from ...host.config.configuration import is_hidden
@@ -64,7 +65,7 @@ def _described(shown: Shown) -> Shown:
     for setting, value in shown.items():
         kind, _space, name = setting.partition(" ")
         is_secret = value == HIDDEN or kind == "config" and is_hidden(name)
-        settings[kind][name] = None if is_secret else value
+        settings[kind][printable(name)] = None if is_secret else value
     return {"settings": settings}
 
 

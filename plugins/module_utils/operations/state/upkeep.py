@@ -10,6 +10,9 @@ import sys
 from contextlib import AbstractContextManager
 from typing import Any, Protocol
 
+from ...api.connection import secrets_from_environment
+from ...api.redaction import to_show
+from ...api.untrusted import Cleaner, printable
 from ...cluster.look import Look
 from ...saving.shelf import Shelf
 from ...saving.versions import Keepers, Report
@@ -20,7 +23,9 @@ RENEWAL = 600.0
 
 
 def log(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)  # pylint: disable=ansible-bad-function
+    """Write one line to the keeper's journal, without its secrets and control characters."""
+    line = printable(to_show(text, Cleaner.of_connection(secrets_from_environment())))
+    print(line, file=sys.stderr, flush=True)  # pylint: disable=ansible-bad-function
 
 
 class Upkeep(Protocol):

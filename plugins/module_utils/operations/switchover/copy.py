@@ -15,6 +15,7 @@ from functools import partial
 
 from ...api.client import Write
 from ...api.management.settings import DEFAULT_THRESHOLDS
+from ...api.untrusted import printable
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Polled
 from ...cluster.switchover.sides import Expected
@@ -46,7 +47,8 @@ def clear(params: Options, session: Session) -> Data:
             why = f"{group} has restored it from its own backup"
             write_through(session, request, why, partial(_is_gone, session, name))
         running = {i.artifact for view in session.last.reliable for i in view.instances}
-        return not (left or running), f"{group} still has {', '.join([*left, *sorted(running)])}"
+        names = printable(", ".join([*left, *sorted(running)]))
+        return not names, f"{group} still has {names}"
 
     waited = session.wait(is_empty, EMPTY_WITHIN, longest_pause=SOON)
     if not waited.met:

@@ -63,7 +63,8 @@ def read_fingerprint(session: Session) -> dict[str, str]:
     gathered = Gathered.read(session, session.last)
     if not gathered.told:
         raise AetherError("no_member_answers", gathered.sentence())
-    return fingerprint(gathered.state)
+    # It is compared with one from an earlier result, which has no secrets.
+    return dict(session.client.cleaner.document(fingerprint(gathered.state)))
 
 
 def check_unchanged(params: Options, session: Session) -> Data:

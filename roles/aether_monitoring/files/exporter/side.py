@@ -225,5 +225,6 @@ class Side:
         """Log new errors, and members that answer again."""
         for name, text in troubles.items():
             if text != self._logged.get(name, ""):
-                print("%s: %s" % (name, text or "answers."), file=sys.stderr)
+                line = f"{name}: {text or 'answers.'}"
+                print(self.session.client.cleaner.text(line), file=sys.stderr)
         self._logged = dict(troubles)

@@ -19,9 +19,9 @@ import re
 import time
 from datetime import datetime, timezone
 from typing import Any, Callable, List, Tuple
-from urllib.parse import parse_qsl
+from urllib.parse import unquote, parse_qsl
 
-from .http import Request, Response
+from .http import HandWritten, Request, Response
 from .repository import path_of
 from .settings import HIDDEN, SENSITIVE, tomllib
 from .store import DEFAULT_THRESHOLDS, WRITE_TIMEOUT, Inactive
@@ -96,7 +96,7 @@ class Api:
         yield "GET", r"/repository/(.+)/([^/]+)/([^/]+)/[^/]+\.jar\.(md5|sha1)", self.artifact_checksum
         yield "GET", r"/repository/(.+)/([^/]+)/([^/]+)/[^/]+\.jar", self.download
         yield "GET", "/api/artifact-metrics", self.artifact_metrics
-        yield "GET", "/api/thresholds", lambda r: self.thresholds()
+        yield "GET", "/api/thresholds", lambda r: HandWritten(self.thresholds(), escaped="\n\r\t")
         yield "POST", "/api/thresholds", self.set_threshold
         yield "DELETE", "/api/thresholds/([^/]+)", self.delete_threshold
         yield "GET", "/api/logging/levels", lambda r: dict(self.node.store.items("level/"))
@@ -115,8 +115,8 @@ class Api:
         yield "GET", "/api/alerts", lambda r: {"active": "[]", "history": "[]"}
         yield "POST", "/api/alerts/clear", lambda r: {"status": "alerts_cleared"}
         yield "POST", "/api/backup(?:/restore)?", lambda r: {"success": False, "message": "Backup is not enabled"}
-        yield "GET", "/api/config", lambda r: {**self.node.settings.shown, **self.node.repository.shown(), **self.overrides()}
-        yield "GET", "/api/config/overrides", lambda r: self.overrides()
+        yield "GET", "/api/config", lambda r: HandWritten({**self.node.settings.shown, **self.node.repository.shown(), **self.overrides()})
+        yield "GET", "/api/config/overrides", lambda r: HandWritten(self.overrides())
         yield "POST", "/api/config", self.set_override
         yield "DELETE", "/api/config/([^/]+)", self.delete_override
         yield "DELETE", "/api/config/node/([^/]+)/([^/]+)", self.delete_own_override
@@ -149,7 +149,7 @@ class Api:
         handler, groups = self.exact.get((request.method, request.path)), ()
         if handler is None:
             for method, pattern, candidate in self.routes:
-                match = pattern.match(request.path)
+                match = pattern.match(unquote(request.path))
                 if method == request.method and match:
                     handler, groups = candidate, match.groups()
                     break
@@ -582,6 +582,8 @@ class Api:
 
     async def set_override(self, request):
         body = self.json(request)
+        if body.get("key") in (None, "") or body.get("value") in (None, ""):
+            raise Failure("Missing key or value field")
         scope = "override-of/%s/" % body["nodeId"] if body.get("nodeId") else "override/"
         await self.write({scope + str(body.get("key")): str(body.get("value"))})
         self.config_changed("set", body.get("key"), body.get("nodeId"))

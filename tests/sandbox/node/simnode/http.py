@@ -27,6 +27,26 @@ class Request(NamedTuple):
     peer: str  # address of the asker
 
 
+class HandWritten(dict):
+    """A map that Aether writes without its JSON library (docs/product.md 4).
+
+    Quotes, backslashes and the control characters ``escaped`` are escaped. All else is sent raw.
+    """
+
+    def __init__(self, entries, escaped="\n\r\t\b\f"):
+        super().__init__(entries)
+        self.escapes = {ord(c): json.dumps(c)[1:-1] for c in '"\\' + escaped}
+
+    def encode(self) -> bytes:
+        entries = (f"{self._written(name)}:{self._written(value)}" for name, value in self.items())
+        return ("{%s}" % ",".join(entries)).encode(errors="replace")
+
+    def _written(self, value) -> str:
+        if isinstance(value, str):
+            return '"%s"' % value.translate(self.escapes)
+        return json.dumps(value, separators=(",", ":"))
+
+
 class Response(NamedTuple):
     status: int
     body: Any  # dict or list: JSON; str or bytes: as it is
@@ -36,6 +56,8 @@ class Response(NamedTuple):
     def content(self) -> bytes:
         if isinstance(self.body, bytes):
             return self.body
+        if isinstance(self.body, HandWritten):
+            return self.body.encode()
         text = self.body if isinstance(self.body, str) else json.dumps(self.body, separators=(",", ":"))
         return text.encode()
 

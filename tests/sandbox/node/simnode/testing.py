@@ -265,7 +265,7 @@ class SimCluster:
             status, text, kind = self._exchange(method, self.endpoints[node] + path, data, headers, timeout)
         except OSError:
             return 0, {"connectedPeers": -1}
-        return status, json.loads(text) if kind.startswith("application/json") else text
+        return status, json.loads(text, strict=False) if kind.startswith("application/json") else text
 
     def _exchange(self, method, url, data, headers, timeout) -> Tuple[int, str, str]:
         """Status, text and content type."""

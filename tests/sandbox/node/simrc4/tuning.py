@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from simnode.http import Request
+from simnode.http import HandWritten, Request, Response
 from simnode.settings import HIDDEN, SENSITIVE
 
 from .answers import Failure, body_of
@@ -38,13 +38,13 @@ def delete_threshold(node: Node, request: Request, metric: str) -> Table:
     return {"status": "threshold_removed", "metric": metric}
 
 
-def config(node: Node, request: Request) -> Table:
+def config(node: Node, request: Request) -> Response:
     file = node.settings.shown if node.switches.config_shows_file else {}
-    return {**file, **overrides_of(node)}
+    return Response(200, HandWritten({**file, **overrides_of(node)}))
 
 
-def overrides(node: Node, request: Request) -> Table:
-    return overrides_of(node)
+def overrides(node: Node, request: Request) -> Response:
+    return Response(200, HandWritten(overrides_of(node)))
 
 
 def overrides_of(node: Node) -> Table:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the client leaves of an answer."""
+"""An answer is parsed as it is, and cleaned only for people."""
 
 from __future__ import annotations
 
@@ -14,6 +14,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.untrusted im
     HIDDEN,
     MOST_VALUES,
     Cleaner,
+    parse_answer,
+    without_controls,
 )
 from hypothesis import given
 from hypothesis import strategies as st
@@ -34,18 +36,22 @@ def test_text_that_is_harmless_stays_as_it_is():
 
 def test_a_secret_is_removed_however_json_writes_it():
     escaped = "".join("\\u%04x" % ord(c) for c in KEY)
-    document = Cleaner([KEY]).document(
-        ('{"a": "%s", "%s": ["x%sx"]}' % (escaped, KEY, KEY)).encode()
-    )
-    assert document == {"a": HIDDEN, HIDDEN: ["x%sx" % HIDDEN]}
-    with pytest.raises(ValueError):
-        Cleaner(["1234567890123456"]).document(b'{"uptime": 1234567890123456}')
+    document = parse_answer(('{"a": "%s", "%s": ["x%sx"]}' % (escaped, KEY, KEY)).encode())
+    assert document == {"a": KEY, KEY: ["x%sx" % KEY]}
+    assert Cleaner([KEY]).document(document) == {"a": HIDDEN, HIDDEN: ["x%sx" % HIDDEN]}
+
+
+def test_control_characters_that_aether_does_not_escape_are_read():
+    assert parse_answer(b'{"a\x00": "\x1b[1m\\t"}') == {"a\x00": "\x1b[1m\t"}
+
+
+def test_a_result_keeps_its_lines_and_letters_but_controls_no_terminal():
+    harmless = "a\tb\n10\xa0\u20ac \U0001f469\u200d\U0001f4bb"
+    assert without_controls(harmless + "\r\x1b\x9b\u202e") == harmless + " " + "\ufffd" * 3
 
 
 def test_a_short_secret_does_not_change_names():
-    assert Cleaner(["admin"]).document(b'{"id": "org.example:admin-ui:1.0.0"}') == {
-        "id": "org.example:admin-ui:1.0.0"
-    }
+    assert Cleaner(["admin"]).text("org.example:admin-ui:1.0.0") == "org.example:admin-ui:1.0.0"
 
 
 @pytest.mark.parametrize(
@@ -64,9 +70,9 @@ def test_a_short_secret_does_not_change_names():
 )
 def test_what_is_not_worth_reading_is_refused(text):
     with pytest.raises(ValueError):
-        Cleaner().document(text.encode())
+        parse_answer(text.encode())
 
 
 def test_half_a_character_becomes_a_whole_one():
-    document = Cleaner().document(b'{"id": "n1\\ud800"}')
+    document = parse_answer(b'{"id": "n1\\ud800"}')
     assert json.dumps(document, ensure_ascii=False).encode() == '{"id": "n1\ufffd"}'.encode()

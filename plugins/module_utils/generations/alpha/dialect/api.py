@@ -218,7 +218,7 @@ class V1(Api):
         """Each has its own path, because the path for both returns JSON inside strings."""
         names = ("active", "history")
         return {
-            n: [a.plain for a in read_list(client, endpoint, "/api/alerts/" + n)] for n in names
+            n: [a.shown() for a in read_list(client, endpoint, "/api/alerts/" + n)] for n in names
         }
 
     def workers(self, client: Client, endpoint: Endpoint) -> list[str]:
