@@ -5,24 +5,44 @@
 """Changes the text of a blueprint, and keeps its comments and all that the API does not show.
 
 Python can read TOML, but not write it. So patterns find the places, and tomllib reads them.
+What only looks like a key or a header, inside a string or a comment, is never touched.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import suppress
+from functools import partial
+from itertools import filterfalse
 
 from ..basics.errors import Data
 from ..basics.names import as_node_writes
 from ..basics.text_files import toml
 
-COORDINATES = re.compile(r"""(\b(?:id|artifact)\s*=\s*["'])([^"'\s]+)""")
-BEFORE_HEADER = re.compile(r"(?m)^(?=[ \t]*\[)")
+# A missing end is accepted, so that no part of a broken file is searched twice.
+STRING_OR_COMMENT = "|".join(
+    [
+        r"#.*",
+        r'"""(?:[^"\\]+|\\[\s\S]|"(?!""))*"{0,5}',
+        r"'''(?:[^']+|'(?!''))*'{0,5}",
+        r'"(?:[^"\\\n]+|\\.)*"?',
+        r"'[^'\n]*'?",
+    ]
+)
+TOKEN = re.compile(STRING_OR_COMMENT + r"|[\[\]{}\n]")
+NESTING = {"[": 1, "{": 1, "]": -1, "}": -1}
+KEY = re.compile(r"""[ \t]*(["']?)([\w-]+)\1[ \t]*=""")
+SLICES_HEADER = re.compile(r"""[ \t]*\[\[[ \t]*(["']?)slices\1[ \t]*\]\]""")
+# The key of a statement at the top of the file -> the key whose values are coordinates in it.
+AT_THE_TOP = {"id": "id", "slices": "artifact"}
+ASSIGNMENT = re.compile(
+    r"""(?P<start>(?<![\w.-])(["']?)(?P<key>id|artifact)\2[ \t]*=[ \t]*"""
+    r"""(?P<quote>"{3}|'{3}|["']))(?P<name>[^"'\s\\]+)(?P=quote)|""" + STRING_OR_COMMENT
+)
 # Tells a minAvailable of the collection from the user's. As a comment, it goes wherever the file
 # goes: into the cluster's note, a rollback and a saved state.
 DEFAULT_NOTE = "# pragmatica.aether has set minAvailable. Its default was "
-NOTED_DEFAULT = re.compile(rf"(?m)^{re.escape(DEFAULT_NOTE)}([1-9]\d{{0,5}})\n")
+NOTED_DEFAULT = re.compile(rf"{re.escape(DEFAULT_NOTE)}([1-9]\d{{0,5}})\n")
 # Versions up to 0.11 wrote these lines with a new count, whoever had chosen the minimum.
 UNNOTED = re.compile(r"[^\n]*\nminAvailable = (\d{1,6})\ninstances = (\d{1,6})\n")
 MAVENS_MINIMUM = 2  # Aether's Maven plugin writes three instances
@@ -30,12 +50,30 @@ MAVENS_MINIMUM = 2  # Aether's Maven plugin writes three instances
 
 def normalized(text: str) -> str:
     """Write the id and the artifacts as a node does."""
-    return COORDINATES.sub(lambda found: found[1] + as_node_writes(found[2]), text)
+    return _with_names(text, lambda _key, name: as_node_writes(name))
 
 
-def renamed_in(text: str, name: str, new: str, count: int = 0) -> str:
-    """Replace an id or artifact in a blueprint's text. ``count``: by default everywhere."""
-    return re.sub(r"""(["'])%s\1""" % re.escape(name), r"\g<1>%s\g<1>" % new, text, count=count)
+def renamed_in(text: str, key: str, new_names: Mapping[str, str]) -> str:
+    """Replace the blueprint's ``id``, or the ``artifact`` of its slices."""
+    return _with_names(text, lambda own, name: new_names.get(name, name) if own == key else name)
+
+
+def _with_names(text: str, new_name: Callable[[str, str], str]) -> str:
+    """Replace the id and each artifact by ``new_name(key, name)``."""
+
+    def renamed(key: str | None, found: re.Match[str]) -> str:
+        if key is None or found["key"] != key:
+            return found[0]
+        return found["start"] + new_name(key, found["name"]) + found["quote"]
+
+    changed = []
+    keys = AT_THE_TOP
+    for statement in _statements(text):
+        if _is_header(statement):
+            keys = {"artifact": "artifact"} if SLICES_HEADER.match(statement) else {}
+        key = keys.get(_key_of(statement))
+        changed.append(ASSIGNMENT.sub(partial(renamed, key), statement))
+    return "".join(changed)
 
 
 def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) -> str:
@@ -46,9 +84,11 @@ def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) 
         if number is None:
             changed.append(table)
         else:
-            header, _newline, body = table.partition("\n")
-            body = re.sub(r"""(?m)^[ \t]*(["']?)%s\1[ \t]*=.*\n?""" % key, "", body)
-            changed.append("%s\n%s = %d\n%s" % (header, key, number, body))
+            header, *body = _statements(table)
+            previous = "".join(line for line in body if _key_of(line) == key)
+            comment = "".join(re.findall(r"[ \t]*#.*", previous))
+            changed += [header.rstrip("\n"), f"\n{key} = {number}{comment}\n"]
+            changed += [line for line in body if _key_of(line) != key]
     return "".join(changed)
 
 
@@ -58,8 +98,9 @@ def with_noted_defaults(text: str, defaults: Mapping[str, int]) -> str:
     for table, values in _tables(text):
         artifact = values["slices"][0]["artifact"] if _is_slice(table, values) else ""
         if artifact in defaults:
-            header, _newline, body = NOTED_DEFAULT.sub("", table).partition("\n")
-            changed.append(f"{header}\n{DEFAULT_NOTE}{defaults[artifact]}\n{body}")
+            header, *body = _statements(table)
+            changed += [header.rstrip("\n"), f"\n{DEFAULT_NOTE}{defaults[artifact]}\n"]
+            changed += filterfalse(NOTED_DEFAULT.match, body)
         else:
             changed.append(table)
     return "".join(changed)
@@ -72,7 +113,7 @@ def noted_defaults(text: str) -> dict[str, int]:
         if not _is_slice(table, values):
             continue
         artifact = str(values["slices"][0].get("artifact"))
-        if noted := NOTED_DEFAULT.search(table):
+        if noted := next(filter(None, map(NOTED_DEFAULT.match, _statements(table))), None):
             defaults[artifact] = int(noted[1])
         elif unnoted := UNNOTED.match(table):
             minimum, count = map(int, unnoted.groups())
@@ -96,12 +137,34 @@ def _is_slice(table: str, values: Data) -> bool:
 
 
 def _tables(text: str) -> Iterator[tuple[str, Data]]:
-    """(text, values) of each table. From a mistake on, the rest comes without values."""
-    table = ""
-    for piece in BEFORE_HEADER.split(text):
-        table += piece
-        # A line of a long string or array may look like a header.
-        with suppress(toml.TOMLDecodeError, RecursionError):
+    """(text, values) of each table. One with a mistake comes without values."""
+    tables: list[list[str]] = [[]]
+    for statement in _statements(text):
+        if _is_header(statement):
+            tables.append([])
+        tables[-1].append(statement)
+    for table in map("".join, tables):
+        try:
             yield table, toml.loads(table)
-            table = ""
-    yield table, {}
+        except (toml.TOMLDecodeError, RecursionError):
+            yield table, {}
+
+
+def _statements(text: str) -> Iterator[str]:
+    """Split a text into its lines. Those of one string or array stay together."""
+    start = depth = 0
+    for token in TOKEN.finditer(text):
+        depth += NESTING.get(token[0], 0)
+        if token[0] == "\n" and depth <= 0:
+            yield text[start : token.end()]
+            start = token.end()
+    yield text[start:]
+
+
+def _is_header(statement: str) -> bool:
+    return statement.lstrip().startswith("[")
+
+
+def _key_of(statement: str) -> str:
+    found = KEY.match(statement)
+    return found[2] if found else ""

@@ -94,7 +94,7 @@ def with_id(blueprint: Blueprint, identity: str) -> Blueprint:
     """
     if identity == blueprint.id:
         return blueprint
-    found = from_toml(renamed_in(blueprint.text, blueprint.id, identity, 1))[0]
+    found = from_toml(renamed_in(blueprint.text, "id", {blueprint.id: identity}))[0]
     if found is None or found.id != identity:
         raise ValueError('Write the id of the blueprint as id = "%s".' % blueprint.id)
     return found

@@ -103,14 +103,8 @@ def after_rollbacks(
     found = dict(overrides)
     for document in documents:
         key = note_of(document.id)
-        for named, running in document.rolled_back.items():
-            file = from_note(found.get(key))
-            if file:
-                text = renamed_in(file.text, named, running)
-                # The id may be the same as the name of a slice.
-                found[key] = as_note(
-                    renamed_in(text, running, named, 1) if named == file.id else text
-                )
+        if document.rolled_back and (file := from_note(found.get(key))):
+            found[key] = as_note(renamed_in(file.text, "artifact", document.rolled_back))
     return found
 
 

@@ -65,5 +65,10 @@ def test_ids_are_written_in_several_ways(line):
 
 
 def test_an_id_that_is_in_a_comment_first():
+    comment = '# not "%s"\n' % NEW
+    assert with_id(from_toml(comment + TEXT)[0], OLD).text == comment + TEXT.replace(NEW, OLD, 1)
+
+
+def test_an_id_with_an_escaped_character():
     with pytest.raises(ValueError, match="Write the id of the blueprint as"):
-        with_id(from_toml('# not "%s"\n' % NEW + TEXT)[0], OLD)
+        with_id(from_toml(TEXT.replace(NEW, NEW.replace(".", "\\u002e", 1), 1))[0], OLD)

@@ -78,8 +78,7 @@ def _copied(session: Session, plan: SlicePlan, previous: Blueprint, jars: JarSto
     if not previous.more:
         slices = [Slice(copy_of(name), len(layout.on_duty), 1) for name in names]
         return made_of(copy_of(previous.id), slices)
-    text = previous.text  # with all that it has besides its slices
-    for name in [previous.id, *names]:
-        text = renamed_in(text, name, copy_of(name))
+    text = renamed_in(previous.text, "id", {previous.id: copy_of(previous.id)})
+    text = renamed_in(text, "artifact", {name: copy_of(name) for name in names})
     slices = [replace(entry, artifact=copy_of(entry.artifact)) for entry in previous.slices]
     return Blueprint(copy_of(previous.id), tuple(slices), text, more=True)
