@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 import os
 import tempfile
-import zipfile
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +19,7 @@ from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.release import refusal
 from ..module_utils.basics.times import stamp
 from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.host.jars.archive import UnfitJar, verify
 from ..module_utils.host.jars.node_jar import of_jar
 from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
@@ -98,8 +98,10 @@ def _send(host: RemoteHost, jar: Path, rehearsal: Rehearsal) -> Data:
 
 def _release_of(jar: str, variables: Variables) -> tuple[str, str]:
     """(its name, its API). Raises AetherError if it cannot be rehearsed."""
-    if not zipfile.is_zipfile(jar):
-        raise AetherError("jar", "'%s' is no JAR on the controller." % jar)
+    try:
+        verify(Path(jar))
+    except UnfitJar as error:
+        raise AetherError("jar", str(error)) from error
     release = of_jar(jar)
     if release and not release.is_operated:
         raise AetherError("release", refusal("The JAR is", release))

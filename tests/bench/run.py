@@ -26,6 +26,8 @@ import full_restart  # noqa: E402
 import gate  # noqa: E402
 import graceful_restart  # noqa: E402
 import heap  # noqa: E402
+import large_inputs  # noqa: E402
+import many_jars  # noqa: E402
 import observe  # noqa: E402
 import preflight  # noqa: E402
 import save_state  # noqa: E402
@@ -36,7 +38,7 @@ BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
     "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state, "heap": heap,
     "graceful-restart": graceful_restart, "switchover": cluster_switchover, "exporter": exporter_poll,
-    "unchanged": unchanged,
+    "unchanged": unchanged, "large-inputs": large_inputs, "many-jars": many_jars,
 }
 PROFILED = ("change", "graceful-restart", "switchover", "unchanged")
 

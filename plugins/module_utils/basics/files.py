@@ -8,6 +8,9 @@ from __future__ import annotations
 
 import json
 import os
+import struct
+import zipfile
+import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
@@ -15,6 +18,12 @@ from pathlib import Path
 from typing import BinaryIO
 
 from .errors import Data
+
+# What reading a damaged JAR or other ZIP archive raises.
+ZIP_ERRORS = (
+    *(OSError, ValueError, RuntimeError, EOFError, OverflowError),
+    *(zipfile.BadZipFile, zlib.error, struct.error),
+)
 
 
 @contextmanager

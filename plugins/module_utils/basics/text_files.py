@@ -9,6 +9,7 @@ from __future__ import annotations
 import codecs
 
 from .errors import AetherError
+from .limits import BLUEPRINT_SIZE
 
 try:
     import tomllib  # since Python 3.11
@@ -23,10 +24,12 @@ MARK = "\ufeff"  # of the byte order
 
 
 def read_text(path: str) -> str:
-    """The text of a file. Raises AetherError (``bad_input``)."""
+    """The text of a blueprint's file. Raises AetherError (``bad_input``)."""
     try:
         with open(path, "rb") as file:
-            data = file.read()
+            data = file.read(BLUEPRINT_SIZE.most + 1)
+        if len(data) > BLUEPRINT_SIZE.most:
+            raise AetherError("bad_input", f"The file {path} {BLUEPRINT_SIZE.exceeded}.")
         is_wide = data[:2] in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
         return plain(data.decode("utf-16" if is_wide else "utf-8"))
     except (OSError, UnicodeDecodeError) as error:

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable, cast
 
+from ..basics.limits import BLUEPRINT_SIZE, INSTANCES, SLICES
 from ..basics.names import as_node_writes, base, is_artifact
 from ..basics.text_files import plain, toml
 from .blueprint_text import (
@@ -172,6 +173,8 @@ def _read(
     identity: Any, entries: Sequence[Mapping[str, Any]], defaults: Mapping[str, int]
 ) -> tuple[tuple[Slice, ...], list[str]]:
     """(slices, findings). The slices are complete without findings."""
+    if len(entries) > SLICES.most:
+        return (), [f"The blueprint {SLICES.exceeded}."]
     found, slices = coordinate_findings(identity, "id"), list[Slice]()
     if not entries:
         found.append("slices: none given. A blueprint needs at least one.")
@@ -199,6 +202,8 @@ def _read(
 def count_findings(number: Any, where: str, most: int = 0) -> list[str]:
     """Check a number of instances. ``most``: 0 for any."""
     is_whole = isinstance(number, int) and not isinstance(number, bool)
+    if is_whole and number > INSTANCES.most:
+        return [f"{where}: {number} {INSTANCES.exceeded}."]
     if is_whole and 1 <= number <= (most or number):
         return []
     rule = "from 1 to %d" % most if most else "of 1 or more"
@@ -247,5 +252,7 @@ def read_for(
     text: str, floor: Callable[[], Floor]
 ) -> tuple[Blueprint | None, list[str], list[str]]:
     """Parse a blueprint. Ask the cluster for its ``floor`` only if the result depends on it."""
+    if len(text.encode(errors="replace")) > BLUEPRINT_SIZE.most:
+        return None, [f"The text {BLUEPRINT_SIZE.exceeded}."], []
     is_complete = toml is None or _with_instances(plain(text), 1) == plain(text)
     return from_toml(text, 1 if is_complete else floor().instances)

@@ -25,12 +25,12 @@ from urllib.parse import quote
 
 from ..basics.errors import Data
 from .installed.credentials import running_credentials
-from .jars.jar_folder import DAMAGED, LARGEST_TEXT, JarFolder, path_of
+from .jars.archive import HEAD, SLICE_MANIFESTS, UnfitJar, opened
+from .jars.jar_folder import JarFolder, path_of
 from .notes.notes import DRAINS, OF_JOBS
 from .system.file_access import as_user, hand_over, write_whole
 
 MOST_STATES = 5  # of jobs; the newest ones stay
-MANIFESTS = ("META-INF/MANIFEST.MF", "META-INF/slice/")
 INCOMPLETE = "-incomplete"  # ends the name of one that lacks JARs; it pushes out no complete one
 
 
@@ -53,7 +53,7 @@ class Disk(JarFolder):
         """By artifact, a JAR with nothing but its manifests, in base64. Skips unreadable ones."""
         found = {}
         for artifact in artifacts:
-            with suppress(*DAMAGED), as_user(self._owner):
+            with suppress(OSError, UnfitJar), as_user(self._owner):
                 found[artifact] = _only_manifests(self._present() / path_of(artifact))
         return found
 
@@ -122,10 +122,10 @@ class Disk(JarFolder):
 
 def _only_manifests(jar: Path) -> str:
     made = io.BytesIO()
-    with zipfile.ZipFile(jar) as whole, zipfile.ZipFile(made, "w") as part:
-        for name in whole.namelist():
-            if name.startswith(MANIFESTS):
-                part.writestr(name, whole.open(name).read(LARGEST_TEXT))
+    with opened(jar) as whole, zipfile.ZipFile(made, "w") as part:
+        for name in whole.entries:
+            if name.startswith((HEAD, SLICE_MANIFESTS)):
+                part.writestr(name, whole.read(name))
     return base64.b64encode(made.getvalue()).decode()
 
 

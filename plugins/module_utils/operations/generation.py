@@ -27,6 +27,7 @@ from ..cluster.routes import Routing
 from ..cluster.serving_capacity import Room
 from ..cluster.slice_plan import Outcome, Policy, SlicePlan
 from ..host.config.node import Node
+from ..host.jars.archive import Jar
 from ..saving import difference
 from ..saving.saved import Saved
 from ..saving.state import State
@@ -196,11 +197,11 @@ class Restoration(Protocol):
 class JarStore(Protocol):
     """The JARs where the members look for them (applications/jars.py)."""
 
-    def read(self, artifact: str) -> bytes:
-        """Return the content of a JAR."""
+    def read(self, artifact: str) -> Jar:
+        """Get a JAR. Empty if it is nowhere."""
 
-    def store(self, artifact: str, content: bytes) -> None:
-        """Put a JAR where every member finds it."""
+    def store_changed(self, artifact: str, jar: Jar, entry: str, old: str, new: str) -> None:
+        """Put a copy of a JAR, with another text in one entry, where every member finds it."""
 
 
 class SliceRules(Protocol):

@@ -30,7 +30,8 @@ from typing import Any
 
 from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
-from ..basics.files import sync
+from ..basics.files import ZIP_ERRORS, sync
+from ..basics.limits import STATE_FILE
 from ..cluster.blueprints import from_toml
 from . import restart_journal, stored
 from .blueprint_files import fits, text_of, whole_file
@@ -157,6 +158,8 @@ def read(path: str, is_new: bool = False) -> Saved:
     """
     try:
         about = _load(path, MANIFEST, MANIFEST_FORM)
+        for name in about["files"]:
+            _check_size(name, Path(path, name).stat().st_size)
         for name, known in about["files"].items():
             if not is_new and _checksum(Path(path, name)) != known["sha256"]:
                 raise ValueError("%r has changed since the save" % name)
@@ -217,9 +220,20 @@ def unpack(packed: Path, path: str) -> None:
     """Unpack the saved state of a full restart that another controller has begun."""
     with writing(path) as folder:
         try:
-            zipfile.ZipFile(packed).extractall(folder)
-        except zipfile.BadZipFile as error:
+            with zipfile.ZipFile(packed) as archive:
+                for entry in archive.infolist():
+                    _check_size(entry.filename, entry.file_size)
+                archive.extractall(folder)
+        except ZIP_ERRORS as error:
+            if isinstance(error, OSError):  # a full disk, which ``writing`` reports
+                raise
             raise _incomplete(path, error) from None
+
+
+def _check_size(name: str, size: int) -> None:
+    """Raise ValueError for a file that is too large to be read whole. JARs never are."""
+    if size > STATE_FILE.most and not name.endswith(".jar"):
+        raise ValueError(f"{name} {STATE_FILE.exceeded}")
 
 
 def _load(path: str, name: str, form: Any) -> Any:

@@ -11,17 +11,21 @@ formats up to their own newest. Files without a number have format 1.
 from __future__ import annotations
 
 import json
+import os
 from pathlib import Path
 from typing import Any
 
 from ..basics.errors import AetherError
 from ..basics.files import replacing
+from ..basics.limits import STATE_FILE
 
 LARGEST = 2**53  # every JSON reader can represent the integers up to this one
 
 
 def load(path: str | Path, form: Any, newest: int) -> Any:
     """The data in a file. Raises OSError, and like ``check``."""
+    if os.path.getsize(path) > STATE_FILE.most:
+        raise ValueError(f"it {STATE_FILE.exceeded}")
     with open(path, encoding="utf-8") as file:
         try:
             data = json.load(file)

@@ -10,7 +10,6 @@ continue without the JAR, because a colleague's controller may lack it.
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
 from collections.abc import Iterable, Mapping
@@ -18,10 +17,14 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from ansible import constants as C
 from ansible.errors import AnsibleError
 
+from ...module_utils.basics.checksums import checksum_of
 from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.limits import JAR_SIZE
 from ...module_utils.basics.release import refusal
+from ...module_utils.host.jars.archive import UnfitJar, verify
 from ...module_utils.host.jars.node_jar import lacks_main_class, of_jar
 from ..inventory.variables import HostVariables, value_of
 from ..run_state import HostResults
@@ -46,8 +49,10 @@ def read_jar(path: str, url: str, sha256: str) -> Data:
     size, problem = 0, ""
     if path:
         try:
-            content = Path(path).expanduser().read_bytes()
-            found, size = hashlib.sha256(content).hexdigest(), len(content)
+            file = Path(path).expanduser()
+            size = file.stat().st_size
+            if size <= JAR_SIZE.most:
+                found = checksum_of(file, "sha256")
             problem = _why_it_cannot_start(path)
         except OSError as error:
             problem = (
@@ -139,7 +144,24 @@ def _download_problem(download: Mapping[str, Any]) -> str:
 
 
 def _why_it_cannot_start(path: str) -> str:
-    return NO_MAIN_CLASS.format(path) if lacks_main_class(os.path.expanduser(path)) else ""
+    file = Path(path).expanduser()
+    if not os.path.isfile(file):
+        return ""
+    try:
+        _verify_once(file)
+    except UnfitJar as error:
+        return f"{error} Get aether-node.jar again."
+    return NO_MAIN_CLASS.format(path) if lacks_main_class(str(file)) else ""
+
+
+def _verify_once(file: Path) -> None:
+    """Verify a JAR in the first task of a run. That takes a second, and many tasks ask."""
+    facts = file.stat()
+    name = f"verified-{facts.st_dev}-{facts.st_ino}-{facts.st_size}-{facts.st_ctime_ns}"
+    mark = Path(C.DEFAULT_LOCAL_TMP, name)
+    if not mark.exists():
+        verify(file)
+        mark.touch()
 
 
 def _has_build_of_member(inspection: Mapping[str, Any]) -> bool:

@@ -21,6 +21,7 @@ from ansible.errors import AnsibleError
 
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.limits import MEMBERS
 from ...module_utils.basics.names import is_host, is_node_id
 from ..plain import plain
 from ..run_state import HostResults
@@ -103,6 +104,9 @@ class Inventory:
         self.groups = task_vars.get("groups") or {}
         self.group = cluster_group(self.variable("aether_group"), self.groups, host)
         self.hosts = list(HostResults(task_vars).present_hosts or self.groups.get(self.group, ()))
+        if len(self.hosts) > MEMBERS.most:
+            mistake = f"the group {self.group} {MEMBERS.exceeded}"
+            raise AnsibleError(with_code(REFUSED % mistake, "bad_inventory"))
         refuse_defaults_of_roles(task_vars)
 
     @property

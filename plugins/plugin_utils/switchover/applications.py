@@ -15,7 +15,6 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from ...module_utils.basics.errors import AetherError
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.names import base
 from ...module_utils.basics.release import ALPHA, RC4
@@ -26,7 +25,8 @@ from ...module_utils.cluster.new_version import NewVersion
 from ...module_utils.cluster.report import short
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
-from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
+from ...module_utils.host.jars.archive import UnfitJar
+from ...module_utils.host.jars.slice_jar import read_slice
 from ...module_utils.operations.applications.build import Build, read_build
 from ...module_utils.saving.blueprint_files import as_written, with_held_up_to
 from ...module_utils.saving.saved import Saved
@@ -102,10 +102,7 @@ class Applications:
         folders = [Path(folder).expanduser() for folder in self.jar_folders] or [path.parent]
         # Of the two generations, rc4 takes more blueprints that name no instances.
         api = Session.with_api(api_of(self.target_generation or RC4)).api
-        try:
-            return read_build(path, folders, lambda: api.FLOOR)
-        except UnfitJar as error:
-            raise AetherError("bad_input", f"No changes were made. {path} {error}.") from error
+        return read_build(path, folders, lambda: api.FLOOR)
 
     @cached_property
     def _built(self) -> dict[str, Manifest]:

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
 from collections.abc import Iterator, Mapping
@@ -14,6 +13,7 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
+from ...module_utils.basics.checksums import checksum_of
 from ...module_utils.cluster.switchover.backups import repositories
 from ...module_utils.cluster.switchover.checks import collisions
 from ...module_utils.cluster.switchover.sides import Request, SideHost
@@ -187,6 +187,6 @@ def _file_checksum(path: str) -> str:
     if not path:
         return ""
     try:
-        return hashlib.sha256(Path(path).expanduser().read_bytes()).hexdigest()[:16]
+        return checksum_of(Path(path).expanduser(), "sha256")[:16]
     except OSError:
         return checksum(path)

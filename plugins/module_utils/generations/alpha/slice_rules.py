@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
+from contextlib import suppress
 
 from ...basics.findings import Finding
 from ...basics.names import base
@@ -24,6 +25,7 @@ from ...cluster.needs import (
 )
 from ...cluster.new_version import lost_messages
 from ...cluster.slice_plan import SlicePlan
+from ...host.jars.archive import UnfitJar
 from ...host.jars.slice_jar import read_slice
 from ...operations.generation import JarStore
 from ...operations.session import Session
@@ -73,7 +75,8 @@ class SliceRules:
         served = list(ask(self.session, self.session.dialect.served_routes))
         # The members may have forgotten routes of the version that runs.
         for jar in filter(None, map(jars.read, needs.replaced)):
-            served += read_slice(jar).routes
+            with suppress(UnfitJar):  # the new version replaces it
+                served += read_slice(jar).routes
         databases = tuple(Resource("SqlConnector", section) for section in needs.migrated)
         manifests = [*needs.manifests, Manifest(needs.name, databases)]
         return refusals_of(manifests, needs.members, served, needs.called)

@@ -18,6 +18,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
+from ...basics.limits import CONFIG_SIZE, NAME_LENGTH, SETTINGS
 from .sections import Database
 
 Tree = Mapping[str, Any]
@@ -133,6 +134,10 @@ def configure(  # pylint: disable=dangerous-default-value
     :param is_rc4: leave out the rules about sections of slices, known only of earlier releases.
     """
     given, errors, remarks = dict(values(wanted)), [], []
+    if len(given) > SETTINGS.most:
+        errors.append(f"aether_config {SETTINGS.exceeded}.")
+    if len(json.dumps(given, default=str)) > CONFIG_SIZE.most:
+        errors.append(f"aether_config {CONFIG_SIZE.exceeded}.")
     for name, value in given.items():
         error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
         if error:
@@ -240,6 +245,8 @@ def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> 
             return "is not possible here. Use %s" % instead
     if not re.fullmatch(r"[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*", name):
         return "has a dot or another character that no key may have. Write a section in a section"
+    if len(name) > NAME_LENGTH.most:
+        return NAME_LENGTH.exceeded
     if not all(map(_is_read, parts)):
         return (
             "has no value that Aether reads. Use a text without control characters, a number"

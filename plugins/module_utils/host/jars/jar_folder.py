@@ -13,8 +13,6 @@ import os
 import pwd
 import shutil
 import time
-import zipfile
-import zlib
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
@@ -24,14 +22,13 @@ from typing import TypedDict
 
 from ...basics.checksums import checksum_of
 from ..system.file_access import as_user, hand_over, write_whole
+from .archive import DEPENDENCIES, UnfitJar, opened
 from .shared_jars import is_shared, separate
 
 COPIED = ".copied"  # beside a JAR that the collection has copied; its time is that of the last use
 SPARE = 3600  # seconds; what was copied within them may be released next
 BATCH = 200 * 2**20  # bytes in the host's temporary folder, for one visit
-LARGEST_TEXT = 2**20
 SURVEY_JARS, SURVEY_BYTES = 100, 50 * 2**20
-DAMAGED = (OSError, ValueError, RuntimeError, EOFError, zipfile.BadZipFile, zlib.error)
 
 
 class JarFacts(TypedDict):
@@ -52,9 +49,8 @@ def path_of(artifact: str) -> str:
 def facts_of(jar: Path) -> JarFacts:
     """Raises OSError."""
     texts = []
-    with suppress(*DAMAGED), zipfile.ZipFile(jar) as archive:
-        names = [name for name in archive.namelist() if name.startswith("META-INF/dependencies/")]
-        texts = [archive.open(name).read(LARGEST_TEXT).decode() for name in names]
+    with suppress(UnfitJar), opened(jar) as archive:
+        texts = [archive.text(name) for name in archive.entries if name.startswith(DEPENDENCIES)]
     dependencies = "\n[slices]\n".join(texts)
     return JarFacts(
         sha1=checksum_of(jar, "sha1"), size=jar.stat().st_size, dependencies=dependencies
@@ -184,6 +180,6 @@ class JarFolder:
 def _is_slice(jar: Path) -> bool:
     """Or the JAR of a blueprint."""
     signs = ("META-INF/slice/", "META-INF/blueprint.toml")
-    with suppress(*DAMAGED), zipfile.ZipFile(jar) as archive:
-        return any(name.startswith(signs) for name in archive.namelist())
+    with suppress(UnfitJar), opened(jar) as archive:
+        return any(name.startswith(signs) for name in archive.entries)
     return False

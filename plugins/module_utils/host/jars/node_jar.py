@@ -16,9 +16,10 @@ from glob import escape, glob
 from typing import Any
 
 from ...basics.errors import Data
+from ...basics.files import ZIP_ERRORS
 from ...basics.release import APRIL_CANDIDATE, Release, of_version
+from .archive import HEAD
 
-MANIFEST = "META-INF/MANIFEST.MF"
 POM = "META-INF/maven/org.pragmatica-lite.aether/node/pom.properties"
 MAIN_CLASS = "org.pragmatica.aether.Main"
 LARGEST = 65536  # bytes that are read of each
@@ -62,8 +63,8 @@ def _manifest_and_pom(path: str) -> tuple[dict[str, str], dict[str, str]]:
     """Both are empty if the file is missing or damaged."""
     try:
         with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as jar:
-            return _entries(jar, MANIFEST), _entries(jar, POM)
-    except (OSError, ValueError, zlib.error):
+            return _entries(jar, HEAD), _entries(jar, POM)
+    except ZIP_ERRORS:
         return {}, {}
 
 

@@ -2,36 +2,26 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds and reads the JARs of slices, and of blueprints with migrations (docs/product.md 9)."""
+"""Reads the JARs of slices, and of blueprints with migrations (docs/product.md 9)."""
 
 from __future__ import annotations
 
-import io
 import re
-import zipfile
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import NamedTuple, Union
+from typing import NamedTuple
 
+from ...basics.limits import BLUEPRINT_SIZE, JAR_MIGRATIONS
 from ...basics.names import as_node_writes, is_artifact
-from ...basics.text_files import plain, toml
+from ...basics.text_files import toml
 from ...cluster.libraries import Library
 from ...cluster.migration_files import by_database
 from ...cluster.needs import Handler, Manifest, Resource, Route, sections_of
 from ..config.configuration import values
+from .archive import DEPENDENCIES, HEAD, RESOURCES, Jar, UnfitJar, opened
 
-Jar = Union[Path, bytes]  # a file, or the content of one
-HEAD = "META-INF/MANIFEST.MF"
 BLUEPRINT = "META-INF/blueprint.toml"
-RESOURCES = "META-INF/resources.toml"
-DEPENDENCIES = "META-INF/dependencies/"
 SLICE = re.compile(r"META-INF/slice/[^/]+\.manifest")
-MADE_AT = (2000, 1, 1, 0, 0, 0)  # the same content gives the same file
-# Bytes: what hosts and members send is not trusted. The largest manifest seen has 2 KB.
-LARGEST_TEXT, LARGEST_CONTENT = 2**20, 2**31
-BUILD_FOLDERS = ("target/", "*/target/", "*/*/target/", "*/*/*/target/")  # of a Maven project
-MOST_IN_A_FOLDER = 500  # JARs that are read to find one with an unusual name
 # The method by which the factory of a slice reads a value that is not optional.
 REQUIRED = re.compile(rb"\x01\x00[\x00-\x20]require(String|Int|Long|Double|Boolean|StringList)")
 # Resources that only the code of the factory names, from the library resource-interceptors.
@@ -54,11 +44,11 @@ KINDS = {
     "stream.access": "StreamAccess",
 }
 # The product takes the first version that a pattern such as ^1.0.0 or [1.0.0,2.0.0) allows.
-DEPENDENCY = re.compile(r"(?m)^\s*([^:\s]+:[^:\s]+):([^0-9\n]*)([0-9][^,\s\])]*)")
+DEPENDENCY = re.compile(r"(?m)^[ \t]*([^:\s]+:[^:\s]+):([^0-9\n]*)([0-9][^,\s\])]*)")
 
 
-class UnfitJar(Exception):
-    """A file is no JAR that a node could use. Its text is the end of a sentence about it."""
+class NoSlice(UnfitJar):
+    """A JAR is sound, but has no slice."""
 
 
 class BlueprintJar(NamedTuple):
@@ -73,62 +63,26 @@ class BlueprintJar(NamedTuple):
         return by_database(self.checksums)
 
 
-def find_jars(
-    artifacts: Collection[str], folders: Sequence[Path]
-) -> tuple[dict[str, Path], list[str]]:
-    """(artifact -> its JAR, sentences about files that have the name of one and cannot be used).
-
-    A folder may be a Maven repository, or the root of a Maven project.
-    """
-    named = [path for artifact in artifacts for path in files_of(artifact, folders)]
-    paths = named + [p for f in folders for p in sorted(f.glob("*.jar"))[:MOST_IN_A_FOLDER]]
-    found: dict[str, Path] = {}
-    problems = []
-    for path in filter(Path.is_file, dict.fromkeys(paths)):
-        try:
-            artifact = read_slice(path).artifact
-            problem = "is the slice %s" % artifact
-        except UnfitJar as error:
-            artifact, problem = "", str(error)
-        if artifact in artifacts:
-            found.setdefault(artifact, path)
-        elif path in named:
-            problems.append("%s %s." % (path, problem))
-    return found, problems if len(found) < len(artifacts) else []
-
-
-def files_of(artifact: str, folders: Sequence[Path]) -> list[Path]:
-    """The files that have the name of its JAR, however they write its version."""
-    group, name, _version = artifact.split(":")
-    places = ("%s/%s/*/" % (group.replace(".", "/"), name), "", *BUILD_FOLDERS)
-    patterns = [place + name + "-*.jar" for place in places]
-    paths = [p for pattern in patterns for folder in folders for p in sorted(folder.glob(pattern))]
-    versions = {path: path.stem.removeprefix(name + "-") for path in paths}
-    return [
-        p for p, v in versions.items() if as_node_writes(":".join([group, name, v])) == artifact
-    ]
-
-
 def read_slice(jar: Jar) -> Manifest:
     """Raises UnfitJar."""
-    with _opened(jar) as archive:
-        about = dict(re.findall(r"(?m)^(Slice-\w+): (\S+)$", _text(archive, HEAD)))
+    with opened(jar) as archive:
+        about = dict(re.findall(r"(?m)^(Slice-\w+): (\S+)$", archive.text(HEAD)))
         if "Slice-Artifact" not in about:
-            raise UnfitJar("is no slice: its manifest has no Slice-Artifact")
+            raise NoSlice(jar, "is no slice: its manifest has no Slice-Artifact")
         factory = about.get("Slice-Class", "")
-        texts = [_text(archive, name) for name in filter(SLICE.fullmatch, archive.namelist())]
+        texts = [archive.text(name) for name in filter(SLICE.fullmatch, archive.entries)]
         # 1.0.0-alpha has the factory only among the classes of the slice.
         named = re.compile(
             r"(?m)^(slice\.factory=|impl\.classes=(.*,)?)%s(,|$)" % re.escape(factory)
         )
         text = next(filter(named.search, texts), "")
         code_file = factory.replace(".", "/") + ".class"
-        code = archive.read(code_file) if code_file in archive.namelist() else b""
+        code = archive.read(code_file)
         routes = [
             Route(e["method"], e["path"], e.get("security", "public"))
             for e in _entries(text, "route")
         ]
-        calls, libraries = read_dependencies(_text(archive, DEPENDENCIES + factory))
+        calls, libraries = read_dependencies(archive.text(DEPENDENCIES + factory))
         return Manifest(
             as_node_writes(about["Slice-Artifact"]),
             tuple(_resources(text, code)),
@@ -138,7 +92,7 @@ def read_slice(jar: Jar) -> Manifest:
             not any(map(OWN_WORK.search, [text] if text else texts)),
             bool(REQUIRED.search(code)),
             libraries,
-            _sections(_text(archive, RESOURCES)),
+            _sections(archive.text(RESOURCES)),
             subscriptions=_handlers(text, "topic.subscription", "subscription"),
             consumers=_handlers(text, "stream.subscription", "stream"),
             scheduled_tasks=_handlers(text, "scheduled.task", "scheduled"),
@@ -175,25 +129,13 @@ def _sections(text: str) -> frozenset[str]:
 
 def read_blueprint(path: Path) -> BlueprintJar:
     """Raises UnfitJar."""
-    with _opened(path) as archive:
-        text = _text(archive, BLUEPRINT)
+    with opened(path) as archive:
+        archive.check_size(JAR_MIGRATIONS, "schema/")
+        text = archive.text(BLUEPRINT, BLUEPRINT_SIZE)
         if not text:
-            raise UnfitJar("is no JAR of a blueprint: it has no %s" % BLUEPRINT)
-        return BlueprintJar(path, text, {entry.filename: entry.CRC for entry in archive.infolist()})
-
-
-def with_entry(jar: Jar, name: str, old: str, new: str) -> bytes:
-    """The same JAR with another text in one of its entries. Raises UnfitJar."""
-    made = io.BytesIO()
-    with _opened(jar) as archive, zipfile.ZipFile(made, "w") as other:
-        if sum(entry.file_size for entry in archive.infolist()) > LARGEST_CONTENT:
-            raise UnfitJar("unpacks to too much")
-        for entry in archive.namelist():
-            data = archive.read(entry)
-            if entry == name:
-                data = _text(archive, name).replace(old, new).encode()
-            other.writestr(zipfile.ZipInfo(entry, MADE_AT), data)
-    return made.getvalue()
+            raise UnfitJar(path, "is no JAR of a blueprint: it has no %s" % BLUEPRINT)
+        archive.verify()
+        return BlueprintJar(path, text, {name: e.CRC for name, e in archive.entries.items()})
 
 
 def is_same_code(one: Jar, other: Jar) -> bool:
@@ -202,34 +144,14 @@ def is_same_code(one: Jar, other: Jar) -> bool:
 
 
 def _code(jar: Jar) -> dict[str, object]:
-    with _opened(jar) as archive:
+    with opened(jar) as archive:
         found: dict[str, object] = {}
-        for name in archive.namelist():
+        for name in archive.entries:
             if SLICE.fullmatch(name):
-                found[name] = BUILT_AT.sub("", _text(archive, name))
+                found[name] = BUILT_AT.sub("", archive.text(name))
             elif not BUILD.fullmatch(name):
-                found[name] = archive.getinfo(name).CRC
+                found[name] = archive.entries[name].CRC
         return found
-
-
-@contextmanager
-def _opened(jar: Jar) -> Iterator[zipfile.ZipFile]:
-    try:
-        with zipfile.ZipFile(io.BytesIO(jar) if isinstance(jar, bytes) else jar) as archive:
-            yield archive
-    except OSError as error:
-        raise UnfitJar("cannot be read (%s)" % error.strerror) from error
-    except (ValueError, RuntimeError, zipfile.BadZipFile) as error:
-        raise UnfitJar("is not a complete JAR") from error
-
-
-def _text(archive: zipfile.ZipFile, name: str) -> str:
-    """The text of an entry, empty if the JAR does not have it."""
-    if name not in archive.namelist():
-        return ""
-    with archive.open(name) as entry:
-        text = plain(entry.read(LARGEST_TEXT).decode("utf-8"))
-    return text.replace("\n ", "") if name == HEAD else text  # folded at 72 bytes
 
 
 def read_dependencies(text: str) -> tuple[tuple[str, ...], tuple[Library, ...]]:

@@ -9,7 +9,6 @@ Keepers of 0.4.0 saved no JARs from the disk, and the repository is deleted next
 
 from __future__ import annotations
 
-import hashlib
 import os
 import shutil
 import time
@@ -18,13 +17,16 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from ...basics.checksums import checksum_of
 from ...basics.errors import AetherError
 from ...saving import saved, stored
 from ...saving.layout import CONFIRMED, SET_ASIDE, folder_name
 from ..installed.ownership import inside
+from ..jars.archive import UnfitJar
 from ..jars.jar_folder import path_of
-from ..jars.slice_jar import UnfitJar, read_slice
+from ..jars.slice_jar import read_slice
 from ..notes.notes import BALANCERS, COPIED, FULL_RESTART, OF_JOBS, RESTART_NODE
+from ..system.file_access import write_whole
 from .installation import Installation, Part
 
 OF_KEEPER = (BALANCERS, CONFIRMED, COPIED, RESTART_NODE, FULL_RESTART + "/former.json")
@@ -94,7 +96,7 @@ def _copy_with(state: saved.Saved, jars: dict[str, Path], path: str) -> None:
     about = stored.load(Path(state.path, saved.MANIFEST), saved.MANIFEST_FORM, saved.FORMAT)
     artifacts = dict(state.state.artifacts)
     for name, jar in jars.items():
-        artifacts[name] = hashlib.sha1(jar.read_bytes()).hexdigest(), jar.stat().st_size
+        artifacts[name] = checksum_of(jar, "sha1"), jar.stat().st_size
     left_out = sorted({name for _kind, name in state.lost - {("artifact", a) for a in jars}})
     ids = [b.id for b in state.state.blueprints if ("blueprint", b.id) not in state.lost]
     with saved.writing(path) as folder:
@@ -102,7 +104,8 @@ def _copy_with(state: saved.Saved, jars: dict[str, Path], path: str) -> None:
             try:
                 os.link(jar, saved.jar_in(folder, name))  # needs no space
             except OSError:
-                stored.write(saved.jar_in(folder, name), jar.read_bytes())
+                with jar.open("rb") as source:
+                    write_whole(source, saved.jar_in(folder, name), 0o600)
         whole = replace(state.state, artifacts=artifacts)
         saved.finish(
             folder, {**about, "left_out": left_out}, whole, {i: state.text(i) for i in ids}

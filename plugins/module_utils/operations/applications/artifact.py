@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import zipfile
 from pathlib import Path
 
 from ...basics.errors import Data, Options
@@ -15,6 +14,7 @@ from ...basics.names import as_node_writes
 from ...basics.options import options, required
 from ...cluster.blueprints import coordinate_findings
 from ...cluster.refusals import unsafe_to_write
+from ...host.jars.archive import UnfitJar, verify
 from ..session import Session, common_result
 from ..via_leader import bad_input, failing_with, key_refusals, refused
 from .jars import Jars, sha1_of, unlisted_members
@@ -71,15 +71,12 @@ def run(params: Options, session: Session) -> Data:
 
 def _inspect_jar(params: Options) -> tuple[str, int]:
     """(SHA-1, size). Raises AetherError with everything that is wrong with the options."""
-    path, sha1, size = params["src"], "", 0
+    path = Path(params["src"])
     findings = coordinate_findings(params["artifact"], "artifact")
     try:
-        sha1, size = sha1_of(Path(path)), Path(path).stat().st_size
-        if not zipfile.is_zipfile(path):
-            findings.append("The file '%s' is not a complete JAR (%d bytes)." % (path, size))
-    except OSError as error:
-        text = "The JAR '%s' cannot be read where the task runs (%s)."
-        findings.append(text % (path, error.strerror))
+        verify(path)
+    except UnfitJar as error:
+        findings.append(str(error))
     if findings:
         raise bad_input(findings)
-    return sha1, size
+    return sha1_of(path), path.stat().st_size

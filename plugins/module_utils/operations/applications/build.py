@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, Floor, read_for
 from ...cluster.migration_files import misnamed
-from ...host.jars.slice_jar import BlueprintJar, find_jars, read_blueprint, read_slice
+from ...host.jars.archive import UnfitJar, verify
+from ...host.jars.search import JarSearch
+from ...host.jars.slice_jar import BlueprintJar, read_blueprint
 from ..via_leader import bad_input
 
 
@@ -23,10 +25,18 @@ class Build:
     jar: BlueprintJar | None  # if the blueprint came in one
     files: dict[str, Path]  # by artifact, also of the slices that are only called
     remarks: list[str]
+    search: JarSearch
 
 
 def read_build(source: Path, folders: Sequence[Path], floor: Callable[[], Floor]) -> Build:
-    """Raises AetherError (``bad_input``) and UnfitJar."""
+    """Raises AetherError (``bad_input``)."""
+    try:
+        return _read(source, JarSearch(folders), floor)
+    except UnfitJar as error:
+        raise bad_input([str(error)]) from error
+
+
+def _read(source: Path, search: JarSearch, floor: Callable[[], Floor]) -> Build:
     jar = read_blueprint(source) if source.suffix == ".jar" else None
     if jar and (mistakes := misnamed(jar.checksums)):
         raise bad_input(mistakes)
@@ -34,12 +44,20 @@ def read_build(source: Path, folders: Sequence[Path], floor: Callable[[], Floor]
     blueprint, mistakes, remarks = read_for(text, floor)
     if blueprint is None:
         raise bad_input(mistakes)
-    files: dict[str, Path] = {}
-    wanted = {entry.artifact for entry in blueprint.slices}
-    while wanted:
-        jars, problems = find_jars(wanted, folders)
-        files.update(jars)
-        remarks += problems
-        wanted = {called for path in jars.values() for called in read_slice(path).calls}
-        wanted -= files.keys()
-    return Build(blueprint, jar, files, remarks)
+    files = find_jars([entry.artifact for entry in blueprint.slices], search)
+    for path in files.values():
+        verify(path)
+    return Build(blueprint, jar, files, [*remarks, *search.remarks.values()], search)
+
+
+def find_jars(slices: Iterable[str], search: JarSearch) -> dict[str, Path]:
+    """Find the JARs of these slices, and of those that they call. Raises UnfitJar."""
+    files = {}
+    asked: set[str] = set()
+    waiting = list(slices)
+    for artifact in waiting:  # grows by what each slice calls
+        if artifact not in asked and (found := search.find_slice(artifact)):
+            files[artifact], manifest = found
+            waiting += manifest.calls
+        asked.add(artifact)
+    return files

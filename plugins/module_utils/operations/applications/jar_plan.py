@@ -9,12 +9,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from zipfile import is_zipfile
 
 from ...basics.findings import Finding
 from ...cluster.needs import Manifest
 from ...cluster.refusals import ASK_STATUS
-from ...host.jars.slice_jar import files_of, is_same_code, read_slice
+from ...host.jars.archive import UnfitJar, verify
+from ...host.jars.search import JarSearch
+from ...host.jars.slice_jar import is_same_code, read_slice
 from .build import Build
 from .jars import Jars, sha1_of
 
@@ -30,8 +31,8 @@ class JarPlan:
 def plan_jars(jars: Jars, build: Build, folders: Sequence[Path]) -> JarPlan:
     """Plan the slices of a build, those that they call, and their libraries."""
     running = jars.session.last.layout.targets
-    slices = _merged(list(_plan_slices(jars, build, folders, running)))
-    libraries = _plan_libraries(jars, slices.manifests, folders, running)
+    slices = _merged(list(_plan_slices(jars, build, running)))
+    libraries = _plan_libraries(jars, slices.manifests, build.search, running)
     on_other_hosts = JarPlan(findings=_on_other_hosts(jars) if slices.copies else ())
     return _merged([slices, *libraries, on_other_hosts])
 
@@ -54,24 +55,29 @@ def _on_other_hosts(jars: Jars) -> list[Finding]:
     return findings
 
 
-def _plan_slices(
-    jars: Jars, build: Build, folders: Sequence[Path], running: Collection[str]
-) -> Iterator[JarPlan]:
+def _plan_slices(jars: Jars, build: Build, running: Collection[str]) -> Iterator[JarPlan]:
     asked: set[str] = set()
     wanted = {*build.files, *(entry.artifact for entry in build.blueprint.slices)}
     while wanted:
         called: set[str] = set()
         for artifact, checksums in jars.checksums(wanted).items():
             path = build.files.get(artifact)
-            if jar := path or jars.read(artifact):
-                manifest = read_slice(jar)
-                called.update(manifest.calls)
-                yield JarPlan(manifests=[manifest])
-            elif artifact not in running:
-                advice = "Build it, or name its folder in aether_jars."
-                yield _missing(jars, artifact, folders, advice)
-            if path and set(checksums.values()) != {sha1_of(path)}:
-                yield _plan_copy(jars, artifact, path, checksums, artifact in running)
+            try:
+                if jar := path or jars.read(artifact):
+                    manifest = read_slice(jar)
+                    called.update(manifest.calls)
+                    yield JarPlan(manifests=[manifest])
+                elif artifact not in running:
+                    advice = "Build it, or name its folder in aether_jars."
+                    yield _missing(jars, artifact, build.search, advice)
+                if path and set(checksums.values()) != {sha1_of(path)}:
+                    yield _plan_copy(jars, artifact, path, checksums, artifact in running)
+            except UnfitJar as error:  # the user's own files have been verified
+                sentence = (
+                    f"The cluster's JAR of {artifact} {error.fault}. Build it with a new version,"
+                    " and name that in the blueprint."
+                )
+                yield JarPlan(findings=[Finding("damaged_jar", sentence)])
         asked |= wanted
         wanted = called - asked
 
@@ -94,7 +100,7 @@ def _plan_copy(
 
 
 def _plan_libraries(
-    jars: Jars, manifests: Sequence[Manifest], folders: Sequence[Path], running: Collection[str]
+    jars: Jars, manifests: Sequence[Manifest], search: JarSearch, running: Collection[str]
 ) -> Iterator[JarPlan]:
     """A library that a host has stays as it is: nodes have it open."""
     starting = [manifest for manifest in manifests if manifest.artifact not in running]
@@ -103,21 +109,34 @@ def _plan_libraries(
     for artifact, checksums in jars.checksums(wanted).items():
         if any(checksums.values()):
             continue
-        if path := next(filter(is_zipfile, files_of(artifact, folders)), None):
-            yield JarPlan({artifact: path}, findings=jars.refusals(artifact, path.stat().st_size))
+        if paths := search.files_of(artifact):
+            yield _plan_library(jars, artifact, paths)
         elif artifact in for_starting and not jars.read(artifact):
             advice = "Slices need this library: add ~/.m2/repository to aether_jars."
-            yield _missing(jars, artifact, folders, advice)
+            yield _missing(jars, artifact, search, advice)
     if starting:
         rules = jars.session.slice_rules
         yield JarPlan(findings=rules.newer_libraries(starting, jars.libraries(running)))
 
 
-def _missing(jars: Jars, artifact: str, folders: Sequence[Path], advice: str) -> JarPlan:
+def _plan_library(jars: Jars, artifact: str, paths: Sequence[Path]) -> JarPlan:
+    """Copy the first of these files that is sound."""
+    findings = []
+    for path in paths:
+        try:
+            verify(path)
+            return JarPlan({artifact: path}, findings=jars.refusals(artifact, path.stat().st_size))
+        except UnfitJar as error:
+            findings.append(Finding("damaged_jar", f"{error} Replace that library."))
+    return JarPlan(findings=findings)
+
+
+def _missing(jars: Jars, artifact: str, search: JarSearch, advice: str) -> JarPlan:
     """Refuse a JAR that is nowhere, unless the members may find it elsewhere."""
-    sentence = f"{artifact} is neither in {', '.join(map(str, folders))} nor on the hosts."
+    sentence = f"{artifact} is neither in {', '.join(map(str, search.folders))} nor on the hosts."
     if jars.missing([artifact]):
-        return JarPlan(findings=[Finding("no_jar", f"{sentence} {advice}")])
+        sentences = filter(None, [sentence, search.remarks.get(artifact), advice])
+        return JarPlan(findings=[Finding("no_jar", " ".join(sentences))])
     return JarPlan(remarks=[f"{sentence} The nodes may find it elsewhere."])
 
 

@@ -15,6 +15,7 @@ import hashlib
 import os
 import shutil
 import tempfile
+import weakref
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
@@ -36,14 +37,15 @@ from ...cluster.refusals import found as refusals_for
 from ...cluster.refusals import not_in_inventory
 from ...cluster.slice_plan import SlicePlan
 from ...host.disk import Answers, OwnDisks
+from ...host.jars.archive import Jar, UnfitJar, opened
 from ...host.jars.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
-from ...host.jars.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
+from ...host.jars.slice_jar import read_dependencies, read_slice
 from ..disks import Disks
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
-LARGEST_DOWNLOAD = 512 * 2**20
+LARGEST_DOWNLOAD = 64 * 2**20  # a node takes no larger request
 CLUSTER = "cluster"  # a place beside the nodes
 
 
@@ -218,22 +220,26 @@ class Jars:
             self._values(self.disks.fetch(node, "export_jars", files, total, arrived))
         return {name: check.result() for name, check in checks.items()}
 
-    def read(self, artifact: str) -> bytes:
-        """From wherever it is. Empty if it is nowhere."""
+    def read(self, artifact: str) -> Jar:
+        """Get a JAR from wherever it is. Empty if it is nowhere.
+
+        One from a host is a file, which lasts as long as this object.
+        """
         if artifact not in self._at_hand and self.on_disk(artifact)[0]:
             with self._temporary([artifact]) as files:
                 if self.fetch(files):
-                    self._at_hand[artifact] = files[artifact].read_bytes()
+                    self._at_hand.update(files)
         if artifact not in self._at_hand:
             self._at_hand[artifact] = self._download(artifact)
-        return _content_of(self._at_hand[artifact])
+        return self._at_hand[artifact]
 
-    def store(self, artifact: str, content: bytes) -> None:
-        """As ``store_all``, for a JAR that the collection has made."""
+    def store_changed(self, artifact: str, jar: Jar, entry: str, old: str, new: str) -> None:
+        """As ``store_all``, for a copy of a JAR with another text in one entry. Raises UnfitJar."""
         with self._temporary([artifact]) as files:
-            files[artifact].write_bytes(content)
+            with opened(jar) as archive:
+                archive.copy_to(files[artifact], entry, old, new)
             self._copy(files)
-        self._at_hand[artifact] = content
+        self._at_hand.update(files)
 
     def store_all(self, files: Mapping[str, Path]) -> None:
         """Put JARs wherever they are missing, or have other content. Raises AetherError.
@@ -250,8 +256,11 @@ class Jars:
         late = [artifact for artifact, known in asked.items() if not all(known.values())]
         with self._temporary(late) as files:
             for artifact in set(late) - self.fetch(files):
-                if self.read(artifact):
-                    files[artifact].write_bytes(self.read(artifact))
+                jar = self.read(artifact)
+                if isinstance(jar, Path):
+                    files[artifact] = jar
+                elif jar:
+                    files[artifact].write_bytes(jar)
                 else:
                     del files[artifact]
             self._copy(files)
@@ -305,10 +314,11 @@ class Jars:
 
     @contextmanager
     def _temporary(self, artifacts: Iterable[str]) -> Iterator[dict[str, Path]]:
-        """A name for a file of each."""
+        """Name a file for each. The files are deleted with this object."""
         try:
-            with tempfile.TemporaryDirectory(dir=self.session.folder) as folder:
-                yield {name: Path(folder, "%d.jar" % n) for n, name in enumerate(artifacts)}
+            folder = tempfile.mkdtemp(dir=self.session.folder)
+            weakref.finalize(self, shutil.rmtree, folder, ignore_errors=True)
+            yield {name: Path(folder, "%d.jar" % n) for n, name in enumerate(artifacts)}
         except OSError as error:
             text = "A JAR cannot be written to a temporary file where the task runs: %s"
             raise AetherError("jar_disk", text % error) from None

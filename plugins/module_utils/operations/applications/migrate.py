@@ -17,7 +17,7 @@ from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
 from ...cluster.migrations import COMPLETED, FAILED, Schema, after_failure, if_it_hangs
 from ...cluster.slice_plan import Policy
-from ...host.jars.slice_jar import BLUEPRINT, BlueprintJar, with_entry
+from ...host.jars.slice_jar import BLUEPRINT, BlueprintJar
 from ..session import Session
 from ..via_leader import ask, write_through
 from .deployment import Deployment
@@ -61,8 +61,7 @@ def _start(session: Session, deployment: Deployment, jar: BlueprintJar, running:
     """``running``: the text of the blueprint that the migrations come with."""
     names = sorted(deployment.migrations)
     carrier = renamed(deployment.name, "-migrations")
-    content = with_entry(jar.path, BLUEPRINT, jar.text, running)
-    deployment.jars.store(f"{carrier}:blueprint", content)
+    deployment.jars.store_changed(f"{carrier}:blueprint", jar.path, BLUEPRINT, jar.text, running)
     before = ask(session, session.dialect.schemas)
 
     def took_effect() -> bool:

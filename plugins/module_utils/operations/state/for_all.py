@@ -16,6 +16,7 @@ from ...basics.errors import AetherError, Data
 from ...basics.options import options
 from ...basics.waiting import SOON, Polled, Waited
 from ...cluster.refusals import unsafe_to_write
+from ...cluster.stored_limits import too_many_settings
 from ...host.config.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
 from ..via_leader import (
@@ -78,6 +79,8 @@ def set_for_all(
     role = KEY_ROLES[2 if any(name.startswith("logging ") for name in changes) else 1]
     refusals = unsafe_to_write(look, session.params["allow_starting"])
     refusals += key_refusals(role, session)
+    of_others = _of_other_members(session, read, before)
+    refusals += too_many_settings({**after, **of_others}, {**before, **of_others})
     if refusals:
         raise refused(refusals, result=result(""))
     for name, value in changes.items():
@@ -100,3 +103,14 @@ def set_for_all(
         text = text % (waited.seconds, waited.last)
         raise AetherError("not_shown", text, result=result("", waited))
     return result("Changed: %s. %d members show it." % (", ".join(changes), len(members)), waited)
+
+
+def _of_other_members(session: Session, read: Question, known: Shown) -> Shown:
+    """Collect the values that single members have besides. A saved state has all of them."""
+    told, _silent = ask_members(session, able(session), read)
+    return {
+        f"{member} {name}": value
+        for member, shown in told.items()
+        for name, value in shown.items()
+        if known.get(name) != value
+    }

@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts impo
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.inventory_jar import (
     jar_checksum,
 )
+from support.files.node_jars import node_jar
 from support.hosts.preflight_facts import entry
 from support.plays.host_variables import inventory, run
 
@@ -56,10 +57,10 @@ def test_nodes_that_stay_in_the_peer_lists_come_last():
 
 def test_the_wanted_release_is_the_beginning_of_the_jars_checksum(tmp_path):
     jar = tmp_path / "aether-node.jar"
-    jar.write_bytes(b"a jar")
+    node_jar(jar)
     hostvars = {"n1": {"aether_jar": str(jar)}, "n2": {"aether_jar_sha256": "ABCDEF" * 10 + "0123"}, "n3": {}}
     releases = [h["wanted_release"] for h in for_plan(inventory(hostvars))]
-    assert releases == [hashlib.sha256(b"a jar").hexdigest()[:12], "abcdefabcdef", ""]
+    assert releases == [hashlib.sha256(jar.read_bytes()).hexdigest()[:12], "abcdefabcdef", ""]
     missing = {"n1": {"aether_jar": str(tmp_path / "missing.jar")}}
     (n1,) = for_plan(inventory(missing))
     assert "missing.jar' cannot be read on the controller" in n1["errors"][0]
@@ -67,8 +68,8 @@ def test_the_wanted_release_is_the_beginning_of_the_jars_checksum(tmp_path):
 
 def test_the_jar_must_be_the_one_that_the_inventory_names(tmp_path):
     jar = tmp_path / "aether-node.jar"
-    jar.write_bytes(b"a jar")
-    found = hashlib.sha256(b"a jar").hexdigest()
+    node_jar(jar)
+    found = hashlib.sha256(jar.read_bytes()).hexdigest()
     assert jar_checksum(str(jar)) == jar_checksum(str(jar), sha256=found.upper()) == jar_checksum("", "https://example.com/a.jar", found) == found
     with pytest.raises(AnsibleError, match="The sha256 of .* is %s, but aether_jar_sha256 is 00" % found):
         jar_checksum(str(jar), sha256="00")
@@ -115,10 +116,10 @@ def test_a_module_gets_the_options_of_the_node_from_the_inventory():
 
 
 def test_the_preflight_names_what_is_wrong_with_a_jar(tmp_path):
-    (tmp_path / "a.jar").write_bytes(b"a jar")
+    node_jar(tmp_path / "a.jar")
     given = {"aether_jar": str(tmp_path / "a.jar")}
     hosts = {"n1": given, "n2": dict(given, aether_jar_sha256="0" * 64), "n3": {}}
     right, wrong, none = (entry["jar"] for entry in for_preflight(inventory(hosts)))
-    assert (right["size"], right["problem"]) == (5, "")
+    assert (right["size"], right["problem"]) == ((tmp_path / "a.jar").stat().st_size, "")
     assert "but aether_jar_sha256 is %s. Use the right file" % ("0" * 64) in wrong["problem"]
     assert (none["size"], none["problem"]) == (0, "")

@@ -28,6 +28,7 @@ from support.plays.host_variables import inventory, task_vars
 RUNNING = {"active": True, "enabled": True, "release": "0123456789ab", "peers": []}
 URL = {"aether_jar_url": "https://example.org/aether-node.jar", "aether_jar_sha256": "a" * 64}
 UNREADABLE = ["missing", "missing with checksum", "library", "download", "downloaded library"]
+UNREADABLE += ["cut off", "damaged", "cut-off download"]
 WRONG_CHECKSUMS = ["checksum", "checksum of download"]
 OF_GET_URL = f"The checksum for /tmp/a did not match {'a' * 64}; it was {'b' * 64}."
 
@@ -37,7 +38,14 @@ def unusable(request, tmp_path):
     """Variables that name a JAR which cannot be used."""
     library = node_jar(tmp_path / "node-1.0.0-rc1.jar", pom="1.0.0-rc1", main="")
     other = node_jar(tmp_path / "other.jar", pom="1.0.0-alpha")
+    content = (tmp_path / "other.jar").read_bytes()
+    (tmp_path / "cut.jar").write_bytes(content[:-40])
+    (tmp_path / "damaged.jar").write_bytes(content[:55] + bytes(8) + content[63:])
+    cut = str(tmp_path / "cut.jar")
     return {
+        "cut off": {"aether_jar": cut},
+        "damaged": {"aether_jar": str(tmp_path / "damaged.jar")},
+        "cut-off download": {**URL, "aether__download": {"dest": cut, "problem": ""}},
         "missing": {"aether_jar": str(tmp_path / "missing.jar")},
         "checksum": {"aether_jar": other, "aether_jar_sha256": "0" * 64},
         "missing with checksum": {"aether_jar": "missing.jar", "aether_jar_sha256": "0" * 64},

@@ -39,6 +39,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     NodeFiles,
 )
 from pki import Issued, private_file
+from support.files.node_jars import node_jar
 
 UNIT = "/etc/systemd/system/aether.service"
 KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
@@ -189,10 +190,10 @@ def test_each_variable_is_drift_or_an_exception(monkeypatch, api):
 
 def test_a_new_jar_under_the_same_name_is_drift(member, tmp_path):
     jar = str(tmp_path / "aether-node.jar")
-    Path(jar).write_text("first")
+    node_jar(Path(jar), main="First")
     member.release = inventory_jar.jar_checksum(jar)[:12]
     assert member.drift(aether_jar=jar) == ""
-    Path(jar).write_text("second")
+    node_jar(Path(jar), main="Second")
     inventory_jar.read_jar.cache_clear()
     assert "the inventory names" in member.drift(aether_jar=jar)
 

@@ -14,11 +14,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ....basics.errors import AetherError
+from ....basics.limits import SLICES
 from ....basics.names import STAND_IN_SUFFIX
 from ....cluster.blueprint_text import renamed_in
 from ....cluster.blueprints import Blueprint, Slice, made_of
 from ....cluster.slice_plan import Policy, SlicePlan
-from ....host.jars.slice_jar import HEAD, UnfitJar, read_slice, with_entry
+from ....host.jars.archive import HEAD, UnfitJar
+from ....host.jars.slice_jar import read_slice
 from ....operations.applications.planning import layout_of
 from ....operations.applications.released import renamed
 from ....operations.generation import JarStore
@@ -67,6 +69,8 @@ def _copied(session: Session, plan: SlicePlan, previous: Blueprint, jars: JarSto
     if min([*staying, *new.values()]) < len(layout.on_duty):
         raise AetherError("cannot", "not every slice runs on every member")
     names = [s.artifact for s in previous.slices if s.artifact in plan.gone or previous.more]
+    if len({*layout.targets, *new}) + len(names) > SLICES.most:
+        raise AetherError("cannot", f"the copy {SLICES.exceeded}")
     contents = {name: jars.read(name) for name in names}
     manifests = [read_slice(jar) for jar in contents.values()]
     fits = all(m.only_answers and set(m.calls) <= set(new) for m in manifests)
@@ -74,7 +78,7 @@ def _copied(session: Session, plan: SlicePlan, previous: Blueprint, jars: JarSto
         reason = "its slices do more than answer, or call others that are replaced"
         raise AetherError("cannot", reason)
     for name, jar in contents.items():
-        jars.store(copy_of(name), with_entry(jar, HEAD, name, copy_of(name)))
+        jars.store_changed(copy_of(name), jar, HEAD, name, copy_of(name))
     if not previous.more:
         slices = [Slice(copy_of(name), len(layout.on_duty), 1) for name in names]
         return made_of(copy_of(previous.id), slices)

@@ -11,15 +11,17 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs import Resource, Route
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.archive import (
+    UnfitJar,
+    opened,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.search import JarSearch
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.slice_jar import (
     BLUEPRINT,
-    UnfitJar,
-    find_jars,
     is_same_code,
     read_blueprint,
     read_dependencies,
     read_slice,
-    with_entry,
 )
 from support.files.slice_jars import HEAD, blueprint_jar, slice_jar
 
@@ -56,8 +58,9 @@ def test_topics_streams_and_values_are_needs_too(tmp_path):
 def test_a_blueprint_with_indented_lines_is_replaced_whole(tmp_path):
     text = TEXT + "[[slices]]\n  instances = 2\n"
     jar = blueprint_jar(tmp_path / "shop.jar", text)
-    jar.write_bytes(with_entry(jar, BLUEPRINT, text, TEXT))
-    assert read_blueprint(jar).text == TEXT
+    with opened(jar) as archive:
+        archive.copy_to(tmp_path / "copy.jar", BLUEPRINT, text, TEXT)
+    assert read_blueprint(tmp_path / "copy.jar").text == TEXT
 
 
 def test_a_rebuilt_jar_has_the_same_code(tmp_path):
@@ -97,7 +100,7 @@ def test_migrations_belong_to_the_section_of_their_database(tmp_path):
 def unfit(read, path):
     with pytest.raises(UnfitJar) as error:
         read(path)
-    return str(error.value)
+    return error.value.fault
 
 
 def test_files_that_are_no_jar_of_that_kind(tmp_path):
@@ -114,16 +117,16 @@ def test_files_that_are_no_jar_of_that_kind(tmp_path):
 )
 def test_where_the_jar_of_a_slice_may_be(tmp_path, place):
     jar = slice_jar(tmp_path / place, CART)
-    found, problems = find_jars([CART], [Path("/nowhere"), tmp_path])
-    assert found[CART] == jar
-    assert problems == []
+    search = JarSearch([Path("/nowhere"), tmp_path])
+    assert search.find_slice(CART)[0] == jar
+    assert search.remarks == {}
 
 
 def test_a_file_with_the_name_of_another_slice(tmp_path):
     slice_jar(tmp_path / "cart-1.1.0.jar", "org.example:cart:1.0.0")
-    found, problems = find_jars([CART], [tmp_path])
-    assert found == {}
-    assert "is the slice org.example:cart:1.0.0." in problems[0]
+    search = JarSearch([tmp_path])
+    assert search.find_slice(CART) is None
+    assert "is the slice org.example:cart:1.0.0." in search.remarks[CART]
 
 
 def test_a_slice_of_alpha_names_its_factory_only_among_its_classes(tmp_path):
@@ -140,4 +143,4 @@ def test_a_slice_of_alpha_names_its_factory_only_among_its_classes(tmp_path):
 def test_the_root_of_a_maven_project_is_searched(tmp_path, folder):
     artifact = "org.example:cart:1.0.0"
     jar = slice_jar(tmp_path / folder / "cart-1.0.0.jar", artifact)
-    assert find_jars([artifact], [tmp_path]) == ({artifact: jar}, [])
+    assert JarSearch([tmp_path]).find_slice(artifact)[0] == jar

@@ -99,7 +99,7 @@ def test_bad_input_at_once_and_what_the_runbook_lacks(three, tmp_path):
     text = tmp_path / "text.jar"
     text.write_text("no archive", encoding="utf-8")
     error = refused(three, text, artifact="greeter")
-    assert error.kind == "bad_input" and len(error.data["findings"]) == 2 and "not a complete JAR (10 bytes)" in error.message
+    assert error.kind == "bad_input" and len(error.data["findings"]) == 2 and "text.jar is not a complete JAR" in error.message
     assert "cannot be read" in refused(three, tmp_path / "none.jar").message
     assert refused(three, jar(tmp_path), api="runbook").kind == "cannot"
 
@@ -160,7 +160,8 @@ def test_a_large_jar_never_goes_into_the_clusters_own_repository(tmp_path):
         start(cluster, disks, '"builtin", "local"')
         with Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
             asking.disks = disks
-            Jars(asking, asking.look()).store(NAME, b"x" * 11 * 2**20)
+            (tmp_path / "large.jar").write_bytes(b"x" * 11 * 2**20)
+            Jars(asking, asking.look()).store_all({NAME: tmp_path / "large.jar"})
         assert stored(disks) == cluster.ids and {a["method"] for a in asking.actions} == {"COPY"}
 
 
