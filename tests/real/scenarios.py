@@ -31,6 +31,7 @@ import restart_handler
 import self_healing
 import several_slices
 import signals
+import smallest
 import subscriptions
 import switchover
 import under_load
@@ -363,6 +364,7 @@ SCENARIOS = {
         *under_load.SCENARIOS,
         *growing.SCENARIOS,
         *calm.SCENARIOS,
+        *smallest.SCENARIOS,
         *signals.SCENARIOS,
         *own_roles.SCENARIOS,
         *restart_handler.SCENARIOS,
