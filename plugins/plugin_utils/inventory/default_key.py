@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
+from ...module_utils.host.config.config_rules import KEY_ROLES
 from .variables import HostVariables
 
 
@@ -27,3 +29,21 @@ def default_key(hosts: Iterable[HostVariables]) -> str:
             if entry.get("role") == "ADMIN":
                 return str(entry["key"])
     return ""
+
+
+def least_key(hosts: Sequence[HostVariables], usual_key: str) -> str:
+    """Return the key with the fewest rights that all hosts accept, or else ``usual_key``.
+
+    Of equal ones it takes the last, because a rotation appends the key that stays.
+    """
+
+    def rights(entry: Mapping[str, Any]) -> tuple[int, bool, bool]:
+        role = KEY_ROLES.index(entry.get("role") or "VIEWER")
+        return role, bool(entry.get("app_roles")), entry["key"] != usual_key
+
+    if any(variables.wrong("aether_api_keys") for variables in hosts):
+        return usual_key
+    lists = [variables.get("aether_api_keys") or () for variables in hosts]
+    common = [entry for entry in lists[0] if all(entry in keys for keys in lists)]
+    weaker = [entry for entry in common if entry.get("role") in (None, "VIEWER", "OPERATOR")]
+    return str(min(reversed(weaker), key=rights)["key"]) if weaker else usual_key

@@ -27,6 +27,10 @@ NO_ACCESS = (
     "aether_api_keys would lock out {}. Use keys of that list: the playbooks need the role OPERATOR"
     " or ADMIN."
 )
+NO_KEY_YET = (
+    "The exporter on {} has no API key yet, so aether_api_keys would lock it out. First run the"
+    " playbook monitoring, which gives it one, and then run this again."
+)
 OVERRIDDEN = (
     "The environment variable AETHER_API_KEY differs from aether_api_key. The playbooks send the"
     " key of the environment, but the keepers do not get it. If that is not intended, unset"
@@ -84,6 +88,9 @@ def lockout(
     if not is_rotation:
         return NO_ACCESS.format(" and ".join(locked)) if locked else ""
     exporters = _exporter_keys(inventory).items()
+    keyless = [host for host, key in exporters if not key and key not in roles]
+    if keyless and not locked:
+        return NO_KEY_YET.format(", ".join(keyless))
     locked += [f"the exporter on {host}" for host, key in exporters if key not in roles]
     message = f"The new aether_api_keys would lock out {' and '.join(locked)}. {ROTATION}"
     return message if locked else ""

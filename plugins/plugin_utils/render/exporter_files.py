@@ -21,6 +21,7 @@ from ...module_utils.host.installed.written_files import pack
 from ...module_utils.host.system.systemd import environment_lines
 from ..ansible_compat.variables import loader_of
 from ..inventory.cluster import Inventory, members
+from ..inventory.default_key import least_key
 from ..inventory.dispensable import why_unusable
 from ..inventory.monitoring import secret_suffix, watched_elsewhere
 from ..inventory.variables import EMPTY, HostVariables, Variables, options, value_of
@@ -90,15 +91,17 @@ def exporter_files(
 
 
 def _access_of(inventory: Inventory) -> Data:
-    """Return how the plays reach a cluster and its keepers."""
+    """Return how the exporter reaches a cluster and its keepers, unless the user says otherwise."""
     members(inventory.hostvars, inventory.hosts)  # refuses a group without hosts
     node = inventory.nodes[0]
     keeper_port = value_of("aether_keeper_port", node) if value_of("aether_keeper", node) else 0
+    of_playbooks = inventory.access()
+    usual_key = of_playbooks.get("api_key") or os.environ.get("AETHER_API_KEY", "")
     return {
         **dict.fromkeys(ACCESS, ""),
         "api": "auto",
-        "api_key": os.environ.get("AETHER_API_KEY", ""),
-        **inventory.access(),
+        **of_playbooks,
+        "api_key": least_key(inventory.nodes, usual_key),
         "keeper_port": keeper_port,
     }
 
@@ -162,9 +165,12 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
         "options": {**options_of(cluster, access["api"]), **paths, "retired": inventory.retired()},
         "secret_suffix": suffix,
     }
+    # On 1.0.0-rc4 an ADMIN key follows from the secret.
+    uses_tls = any("https:" in member["endpoint"] for member in cluster)
+    needs_secret = uses_tls or not access["api_key"]
     values = {
         "AETHER_API_KEY" + suffix: access["api_key"],
-        "AETHER_CLUSTER_SECRET" + suffix: access["cluster_secret"],
+        "AETHER_CLUSTER_SECRET" + suffix: access["cluster_secret"] if needs_secret else "",
     }
     if probe := _probe_of(inventory, host):
         # The path is a secret, too: its query may have a token.

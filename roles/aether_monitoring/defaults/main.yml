@@ -5,7 +5,7 @@
 # Described in meta/argument_specs.yml.
 aether_monitoring_packages: "{{ ['python3-venv'] if aether_monitoring_venv | length > 0 else aether__exporter_packages }}"
 aether_monitoring_api: "{{ lookup(aether__read, 'aether_api', host=aether__first_node, default='auto') }}"
-aether_monitoring_api_key: "{{ lookup(aether__read, 'aether_api_key', host=aether__first_node, default=aether__key_of_plays) }}"
+aether_monitoring_api_key: ""
 aether_monitoring_cluster_secret: "{{ lookup(aether__read, 'aether_cluster_secret', host=aether__first_node, default='') }}"
 aether_monitoring_ca_path: "{{ lookup(aether__read, 'aether_ca_path', host=aether__first_node, default='') }}"
 aether_monitoring_client_cert: "{{ lookup(aether__read, 'aether_client_cert', host=aether__first_node, default='') }}"

@@ -122,6 +122,7 @@ argument_specs:
         type: str
         description: >-
           The API key of the exporter, from a vault. The role VIEWER is enough. The default is
+          the key of C(aether_api_keys) with the lowest role. If all of these are ADMIN keys, it is
           C(aether_api_key), and without that the key that the playbooks send.
       aether_monitoring_cluster_secret:
         type: str

@@ -19,6 +19,5 @@ aether__is_unknown: "{{ ansible_check_mode and aether__prometheus_config.content
 # For the defaults that come from the cluster.
 aether__first_node: "{{ groups[aether__nodes] | default([inventory_hostname], true) | first }}"
 aether__read: pragmatica.aether._variable
-aether__key_of_plays: "{{ lookup('ansible.builtin.env', 'AETHER_API_KEY') }}"
 aether__has_keeper: "{{ lookup(aether__read, 'aether_keeper', host=aether__first_node, default=true) }}"
 aether__keeper_port: "{{ lookup(aether__read, 'aether_keeper_port', host=aether__first_node, default=9186) }}"
