@@ -229,7 +229,8 @@ plan:
     - C(previous_release), the build that an upgrade replaces. Empty for a rollback, and for other changes.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
-    - C(left_down), the members that are down and whose hosts the play leaves out.
+    - C(left_down), the members that are down and whose hosts the play leaves out; C(stays_down), the other ones that no step starts.
+    - C(skips_drains), whether no step is graceful, because no slice runs or a drain would harm the change.
     - C(ran), the wanted number of instances of each slice that runs now.
     - C(counts_first) and C(counts_last), the counts that are set before the first step and after the last one,
       for C(slice_instances) and to make room for the drains of a graceful removal.

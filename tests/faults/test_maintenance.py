@@ -119,7 +119,7 @@ def test_a_key_is_rotated_in_two_steps(shop):
         assert "key-0123456789" not in result.output and (ok or result.changes == [])
         return result.text
 
-    assert "set aether_graceful: true" in play("rolling_restart", [OLD], OLD)
+    assert "neither aether_graceful: false" in play("rolling_restart", [OLD], OLD)
     play("monitoring", [OLD], OLD)
     assert "wrong for n1, n2, n3. Set" in play("rolling_restart", [NEW], NEW, ok=False)
     assert "lock out the playbooks" in play("rolling_restart", [NEW], OLD, ok=False)

@@ -36,6 +36,7 @@ def test_a_graceful_restart_and_the_health_check(tmp_path):
     with Rc4Lab("t-ready", THREE, tmp_path) as lab:
         lab.variables.update(aether_graceful=True, aether_balancer_delay=0)
         lab.play("site")
+        lab.release_shop(THREE)
         refused = lab.play("rolling_reboot", ok=False)
         assert "[no_rolling_reboot]" in refused.text and refused.changes == []
         hook = tmp_path / "is_out.yml"

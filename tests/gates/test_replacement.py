@@ -6,6 +6,7 @@
 
 import pytest
 from simnode.testing import free_ports
+from support.plays.gate_checks import deploy_cart
 
 CHANGE = "Change the member and wait for sync"
 LEAVE = "Take the member out of the load balancer"
@@ -18,6 +19,7 @@ def test_no_hook_or_load_balancer_comes_between_the_start_and_the_restart(empty_
     hosts = empty_hosts
     hosts.cluster.defaults["gossip_gives_up"] = 1e6  # tests/faults has the race by the real clock
     hosts.form()
+    deploy_cart(hosts.cluster, instances=1)
     hosts["n2"].stop()
     hosts["n2"].path("/etc/systemd/system/aether.service").unlink()
     hosts.cluster.ports["n2"] = cluster_port, management_port = free_ports()

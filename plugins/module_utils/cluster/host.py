@@ -63,6 +63,8 @@ class Host:
     graceful: bool = False
     must_drain: bool = False  # its step fails if the drain is refused
     makes_room: bool = False  # for that drain
+    tries_drain: bool = False  # aether_drain asks for one, and lets it fail
+    checks_application: bool = False  # it has aether_check_path
     drain_allow: Sequence[str] = ()
     allows_lost_routes: bool = False  # a removal continues without the room for its drains
     watches_balancer: bool = False  # its step reads the keepers' records of health checks

@@ -7,10 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import fields
+from dataclasses import fields, replace
 
 from ...basics.errors import Options
 from ...cluster.host import Host
+from ...cluster.look import Look
+from ...cluster.placement import active_counts
 from ...cluster.plan import Want
 from .comparison import listed as running_peers
 from .comparison import release_of
@@ -30,22 +32,52 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
     unpurged = [h for h in reached if h.id in purged and h.state.peers]
     idle = [h for h in reached if not (h.state.active or h.state.enabled)]
     differing = params.get("differing", ())
-    return Want(
+    want = Want(
         **{field.name: params[field.name] for field in fields(Want) if field.name in params},
         only=differing or in_play,
         maintenance={h.id: h.maintenance for h in hosts if h.maintenance is not None},
         outdated=[h.id for h in reached if is_outdated(h) or h.id in differing],
         unreachable=[*unreachable, *without_host],
-        drains=all(h.graceful or h.must_drain for h in reached),
         limited=[i for i in unreachable if i not in in_play],
         gone=[*params["confirmed_dead"], *dead],
         disabled=[h.id for h in idle if h not in unpurged],
         misled=[h.id for h in hosts if former_entries(h, hosts) or set(lists.get(h.id, ())) - ids],
         moved=moved_members(hosts) if params["change"] == "replace" else (),
-        graceful_or_hooked=[h.id for h in hosts if h.graceful or h.has_hooks],
         last_ids=[h.state.last_id for h in reached if h.state.last_id],
         listed_ids=[p.partition(":")[0] for h in reached for p in h.state.peers],
     )
+    return with_drains(want, hosts)
+
+
+def with_drains(want: Want, everyone: Sequence[Host]) -> Want:
+    """Tell the order whether the steps of these hosts drain, and have a load balancer or hooks."""
+    hosts = [host for host in everyone if not host.retired]
+    return replace(
+        want,
+        drains=all(host.graceful or host.must_drain for host in hosts if host.is_reached),
+        graceful_or_hooked=[host.id for host in hosts if host.graceful or host.has_hooks],
+    )
+
+
+def moves_while_growing(look: Look, want: Want) -> bool:
+    """Tell whether a member gets a new address while peer lists have to grow.
+
+    The members would cut it off during their drains (generations/alpha/order/new_address.py).
+    """
+    size = len(look.ids) + len(look.retired)
+    return bool(want.moved) and any(len(peers) < size for peers in look.peer_lists.values())
+
+
+def rules_out_drains(look: Look, want: Want) -> bool:
+    """Tell whether no step is graceful: no slice runs, or a drain would harm the change."""
+    return not active_counts(look) or moves_while_growing(look, want)
+
+
+def as_steps_treat(hosts: Sequence[Host], look: Look, want: Want) -> list[Host]:
+    """Return the hosts, without what makes their steps graceful if that is ruled out."""
+    if not rules_out_drains(look, want):
+        return list(hosts)
+    return [replace(host, graceful=False, watches_balancer=False) for host in hosts]
 
 
 def is_outdated(host: Host) -> bool:

@@ -38,7 +38,14 @@ from .adopting import adoption_notes, as_it_runs, lost_jars
 from .applying import in_order
 from .compared_plan import drift
 from .dead_nodes import without_dead
-from .hosts import disk_lists, wanted
+from .hosts import (
+    as_steps_treat,
+    disk_lists,
+    moves_while_growing,
+    rules_out_drains,
+    wanted,
+    with_drains,
+)
 from .hung_nodes import safe_to_stop, stopped_first
 from .later_refusals import refused_later
 from .old_member import after_its_stop, its_stop, with_next_leader
@@ -60,6 +67,7 @@ from .refusal_advice import member_refusals
 from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
+from .trial import describe_trial
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]
 ARGUMENT_SPEC: Data = {
@@ -110,6 +118,8 @@ def run(params: Options, session: Session) -> Data:
     session.disk_lists = disk_lists(hosts, want.replace)
 
     look, order, of_cluster, began, generation = _order(session, want, hosts, params["since"])
+    hosts = as_steps_treat(hosts, look, want)
+    want = with_drains(want, hosts)
     order = replace(order, steps=in_order(order.steps, look, params["order"]))
     counts = planned_counts(session, rule, want, order.steps)
     scaled = counts.during_steps(look)
@@ -222,6 +232,7 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         drained = generation.members.once_drained(session, look, want.remove)
         must_drain = any(host.must_drain for host in hosts)
         resumed = replace(resumed, crosses=crosses, once_drained=drained, must_drain=must_drain)
+        resumed = with_drains(resumed, as_steps_treat(hosts, look, want))
         order = generation.members.order(look, resumed)
         order = stopped_first(order, want.hung)
         # A node that has ended during this wait does not run, whatever its host has shown before.
@@ -290,7 +301,8 @@ def _as_data(
     """The plan as roles and filters read it."""
     old_stops = [its_stop(look, want.replace, plan.steps)] if want.to_fence and plan.steps else []
     summary = plan.summary() + [stop.reason for stop in old_stops]
-    summary += effect_on_clients(session, plan, hosts, old_stops)
+    summary += effect_on_clients(session, plan, hosts, old_stops, moves_while_growing(look, want))
+    summary += describe_trial(plan.steps, hosts)
     summary += ended_drains(look, plan.steps, want.remove)
     if not plan.anew:
         cpus = [load.cpu for load in loads if load.cpu is not None]
@@ -303,6 +315,8 @@ def _as_data(
         )
         summary.append(text % (began, began))
     forms = want.change != "full_restart" and not plan.anew
+    changed = {*want.remove, *(step.node for step in plan.steps)}
+    down = [i for i in look.ids if not look.members[i].answers]
     return {
         "change": want.change,
         "api": look.api,
@@ -315,6 +329,8 @@ def _as_data(
         "everyone": [host.host for host in hosts if host.is_reached],
         "baseline": list(look.with_state),
         "left_down": [i for i in want.limited if not look.members[i].answers],
+        "stays_down": [i for i in down if i not in changed and i not in want.limited],
+        "skips_drains": rules_out_drains(look, want),
         "ran": active_counts(look),
         "leader": look.leader,
         "refusals": [r.as_data() for r in plan.refusals],

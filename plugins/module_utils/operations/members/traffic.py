@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from ...api.application import Requests
 from ...basics.errors import AetherError, Data, Options
@@ -15,6 +15,7 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.answers import measure
 from ...cluster.balancers import checking
 from ...cluster.host import Host
+from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
 from ...cluster.plan import Plan, Step
 from ...cluster.report import short
@@ -29,12 +30,24 @@ MOVES_COST = (
     " the playbook switchover avoids moves."
 )
 UNDRAINED_COST = "Calls and messages to such a member can fail for some seconds."
+SWITCHED_OFF = (
+    "Requests can fail while a member stops. To avoid that, set neither aether_graceful: false nor"
+    " aether_drain: never."
+)
+MOVES_WHILE_GROWING = (
+    "The members stop without a drain, because they would cut off the new address meanwhile."
+    " Requests can fail. To avoid that, replace the member first, and add the other hosts later."
+)
 NO_KEEPERS = "Without keepers there is no /ready for load balancers. Use keepers, or hooks."
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
 def effect_on_clients(
-    session: Session, plan: Plan, hosts: Sequence[Host], old_stops: Sequence[Step] = ()
+    session: Session,
+    plan: Plan,
+    hosts: Sequence[Host],
+    old_stops: Sequence[Step] = (),
+    moves_while_growing: bool = False,
 ) -> list[str]:
     """Lines for a plan in which members stop one at a time.
 
@@ -43,16 +56,53 @@ def effect_on_clients(
     stops = {s.node for s in plan.steps if s.action in ("restart", "stop") and s.node in s.running}
     new = {step.node for step in plan.steps if step.new}  # their keepers do not run yet
     stopping = [host for host in hosts if host.id in stops - new]
-    if plan.anew or not stopping:
+    if plan.anew or not (stopping and plan.steps[0].ran):
         return []
     if not all(host.graceful for host in stopping):
-        return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
+        cause = MOVES_WHILE_GROWING if moves_while_growing else SWITCHED_OFF
+        undrained = _plain_stops([*old_stops, *plan.steps], hosts)
+        return [cause, *_about_single_instances(session.last, undrained)]
     has_keepers = all(host.has_keeper for host in stopping)
     lines = _about_drains(session, plan.steps, old_stops, hosts, has_keepers)
     if not has_keepers:
         return [*lines, NO_KEEPERS]
-    lines += _about_health_checks(session, stopping)
-    return [*lines, MOVES_COST] if plan.steps[0].ran else lines
+    return [*lines, *_about_health_checks(session, stopping), MOVES_COST]
+
+
+def _plain_stops(steps: Sequence[Step], hosts: Sequence[Host]) -> dict[str, bool]:
+    """Find the members that stop with their only instances. True if that is certain."""
+    by_id = {host.id: host for host in hosts}
+    stops = {}
+    for step in steps:
+        host = by_id.get(step.node, Host())
+        is_replaced = bool(step.node_id or step.successor)  # on 1.0.0-rc4, which always drains
+        is_drained = is_replaced or (host.must_drain and not step.skips_drain)
+        if step.action in ("restart", "stop") and not is_drained:
+            stops[step.node] = not (host.tries_drain and "only_instance" in host.drain_allow)
+    return stops
+
+
+def _about_single_instances(
+    look: Look, undrained: Mapping[str, bool], is_moved: bool = False
+) -> list[str]:
+    """Name the slices that are down while one of the ``undrained`` members stops.
+
+    ``is_moved``: the drain of another member may move an instance to one of them.
+    """
+    names: dict[str, list[str]] = {"is": [], "may be": []}
+    for artifact in sorted(look.layout.targets):
+        members = list(look.layout.active(artifact))
+        if len(members) != 1:
+            continue
+        if undrained.get(members[0]):
+            names["is"].append(short(artifact))
+        elif members[0] in undrained or (is_moved and undrained):
+            names["may be"].append(short(artifact))
+    return [
+        f"A slice with one instance {verb} down while its member stops: {', '.join(slices)}."
+        for verb, slices in names.items()
+        if slices
+    ]
 
 
 def _about_drains(
@@ -78,7 +128,7 @@ def _about_drains(
         if members:
             lines.append(f"{', '.join(members)} {verb} stop without a drain.")
     if undrained:
-        lines.append(UNDRAINED_COST)
+        lines += [UNDRAINED_COST, *_about_single_instances(session.last, undrained, is_moved=True)]
     single = [short(a) for a, (count, _minimum) in sorted(steps[0].numbers.items()) if count == 1]
     if single and any(step.drain for step in steps):
         lines.append(f"A slice with one instance may run twice for a while: {', '.join(single)}.")

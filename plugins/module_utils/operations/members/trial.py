@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from typing import Any
@@ -20,10 +20,12 @@ from ...basics.waiting import Lasting, Polled
 from ...cluster.answers import Answered, unproven, worse
 from ...cluster.answers import measure as counted
 from ...cluster.failures import lasting_failures
+from ...cluster.host import Host
 from ...cluster.load import Load
 from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
 from ...cluster.model import ACTIVE
+from ...cluster.plan import Step
 from ...cluster.report import some
 from ..applications.new_events import NewEvents
 from ..session import Session
@@ -41,6 +43,21 @@ def application_of(params: Options) -> tuple[str, dict[str, str]]:
     """(path, headers) that the task gives for a trial. Raises AetherError (``bad_input``)."""
     path = params["check_path"] or ""
     return path, checked_headers(path, params["check_headers"] or {})
+
+
+def describe_trial(steps: Sequence[Step], hosts: Sequence[Host]) -> list[str]:
+    """Say for the plan what the canary's trial checks. Empty without a trial."""
+    step = next((step for step in steps if step.trial), None)
+    if step is None:
+        return []
+    trial = (
+        f"The canary {step.untried or step.node} has a trial of {step.trial:g} s. It must stay in"
+        " sync and start its slices. Its heap and its answers to Aether's health check are compared"
+        " with the other members'."
+    )
+    if any(host.checks_application for host in hosts if host.id == step.node):
+        return [trial, "The trial also compares its answers to aether_check_path."]
+    return [trial, "The trial does not ask the application itself. Set aether_check_path for that."]
 
 
 class Canary:

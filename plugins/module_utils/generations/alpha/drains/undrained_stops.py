@@ -32,10 +32,11 @@ def undrained_stops(
     """See operations/generation.py."""
     look = session.last
     must_drain = {host.id for host in hosts if host.must_drain}  # their steps fail instead
+    asks_for_drain = must_drain | {host.id for host in hosts if host.tries_drain}
     stops = {}
     for step in steps:
         stops_with_slices = step.action in ("restart", "stop") and look.layout.on(step.node)
-        can_drain = step.drain and (session.dialect.CAN_APPLY or step.node in must_drain)
+        can_drain = step.drain and (session.dialect.CAN_APPLY or step.node in asks_for_drain)
         if stops_with_slices and step.node in step.running and not can_drain:
             stops[step.node] = step.drain  # the entries of a member out of sync may be stale
     if not session.dialect.CAN_APPLY:

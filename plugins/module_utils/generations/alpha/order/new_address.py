@@ -30,8 +30,8 @@ GROW_LATER = (
     " add_node."
 )
 WITHOUT_DRAINS = (
-    "The growth has begun, so finish both without drains: add -e aether_graceful=false"
-    " -e aether_drain=never. Some requests can fail."
+    "The growth has begun, so finish both without drains: add -e aether_drain=never. Some"
+    " requests can fail."
 )
 
 
@@ -63,7 +63,7 @@ def before_cut_off(cluster: Situation, steps: Sequence[Step]) -> list[Step]:
 
 
 def _refuse_growth(cluster: Situation, moved: Sequence[str]) -> None:
-    """Raise Refused if the peer list of a member has to grow."""
+    """Raise Refused if a peer list has to grow. Drains that may fail are left out before."""
     lists = cluster.running.values()
     if min(map(len, lists)) >= len(cluster.peers):
         return

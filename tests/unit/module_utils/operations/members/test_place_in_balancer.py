@@ -121,7 +121,7 @@ def test_without_keepers_no_delay_is_waited_for(keepers):
 
 
 def test_the_plan_names_members_that_nobody_checks(keepers):
-    def lines(ran=(), **settings):
+    def lines(ran=("cart",), **settings):
         steps = [Step(i, "restart", running=THREE, ran=ran) for i in THREE]
         hosts = [Host(i, graceful=True, has_keeper=True, keeper_port=1, **settings) for i in THREE]
         plan = SimpleNamespace(steps=steps, anew=False)
@@ -132,7 +132,7 @@ def test_the_plan_names_members_that_nobody_checks(keepers):
     keepers.seen = {"n1": [USING], "n2": []}
     assert "come from lb." in lines() and "of n2, and no hook is set" in lines()
     assert "no hook" not in lines(has_hooks=True)
-    assert "switchover" in lines(ran=["cart"]) and "switchover" not in lines()
+    assert "switchover" in lines() and lines(ran=()) == ""
 
 
 @pytest.mark.parametrize(("failed_checks", "waits"), [(3, True), (300, False)])

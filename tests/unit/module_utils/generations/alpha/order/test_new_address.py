@@ -171,4 +171,4 @@ def test_drains_are_refused_in_a_growth_that_has_begun():
     want = Want("replace", replace="n2", gone=["n2"], moved=["n2"], misled=running)
     assert not plan_changes(look, want).refusals
     (refusal,) = plan_changes(look, replace(want, drains=True)).refusals
-    assert "-e aether_graceful=false" in refusal.sentence
+    assert "-e aether_drain=never" in refusal.sentence
