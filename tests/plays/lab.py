@@ -520,7 +520,7 @@ class Lab:
         return self.pool.exec(host, "systemctl", "is-enabled", "--quiet", "aether", check=False).returncode == 0
 
     def get(self, host: str, path: str):
-        return json.loads(self.request("GET", host, path))
+        return json.loads(self.request("GET", host, path), strict=False)  # docs/product.md 4
 
     def request(self, method: str, host: str, path: str, body: Union[str, bytes, None] = None) -> str:
         data = body.encode() if isinstance(body, str) else body

@@ -32,7 +32,7 @@ def kept_overrides(cluster: Cluster) -> Iterator[None]:
         cluster.lab.request("POST", first, "/api/config", json.dumps({"key": name, "value": value}))
     yield
     for node, host in cluster.members.items():
-        shown = json.loads(cluster.lab.request("GET", host, "/api/config/overrides"), strict=False)
+        shown = cluster.lab.get(host, "/api/config/overrides")
         changed = {name: shown.get(name) for name in VALUES if shown.get(name) != VALUES[name]}
         if changed:
             raise ScenarioFailed(f"{node} shows other overrides than before: {changed!r}")

@@ -63,7 +63,9 @@ CAUSES = {
     "": "If it is none, as in a password with braces, write: !unsafe 'VALUE'",
 }
 # Variables that are, or may have, a secret. No message shows a value of theirs.
-SECRET = re.compile(r"secret|key|pass|token|_env|overrides|config|header|options|url|copy|cert")
+SECRET = re.compile(
+    r"secret|key|pass|token|_env|overrides|config|header|options|url|copy|cert|check_path"
+)
 # Lists of names that the roles split at the commas.
 NAMES = ("aether_confirm_dead", "aether_remove")
 # An empty text means "none" for these, and the default for all others.
