@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The table of faults, docs/faults.md: a line for each fault that a test provoked, made of what its plays really left."""
+"""The table of faults, tests/faults/faults.md: a line for each fault that a test provoked, made of what its plays really left."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ import re
 HEAD = """# Tested faults
 
 Each row is a test that causes a fault on sandbox hosts, and records how the playbook ended. All nodes
-here are simulated. No playbook has run on a real node of 1.0.0-rc4, and
-[Results on real nodes](real.md) has the runs on the April builds.
+here are simulated.
+[Results on real nodes](../../docs/real.md) has the runs on the April builds.
 
 * *while*: what was going on when the fault happened.
 * *majority*: whether the cluster kept its majority. A separate program, which shares no code with the

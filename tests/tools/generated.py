@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import posixpath
 import re
 from pathlib import Path
 
@@ -17,7 +16,6 @@ ROOT = Path(__file__).resolve().parents[2]
 SITE = ROOT / "docs" / "site"
 EXAMPLE = re.compile(r"^(<!-- example: (\S+) -->\n```\w*\n).*?^```$", re.M | re.S)
 LICENCE = re.compile(r"\A.*?SPDX-License-Identifier: \S+\n+(---\n)?", re.S)
-CONTENTS = re.compile(r"(<!-- contents: .*? -->\n).*?(<!-- end of contents -->)", re.S)
 LINK_TARGET = re.compile(r"(?<=\]\()[^)]+")
 
 
@@ -36,19 +34,11 @@ def contents() -> list[str]:
     return re.findall(r"^\|.*\n", (SITE / "index.md").read_text(encoding="utf-8"), re.M)
 
 
-def main_readme() -> str:
-    rows = "".join(contents())
-    table = LINK_TARGET.sub(lambda link: posixpath.normpath(f"docs/site/{link[0]}"), rows)
-    text = (ROOT / "README.md").read_text(encoding="utf-8")
-    return CONTENTS.sub(lambda match: match[1] + table + match[2], text)
-
-
 def outdated_pages() -> dict[Path, str]:
     """The pages that differ from their sources, each with its right text."""
     pages = {page: with_examples(page) for page in ROOT.glob("docs/**/*.md")}
     pages.update({page: readme(page.parent) for page in ROLES.glob("*/README.md")})
     pages[SITE / "variables.md"] = variables_page()
-    pages[ROOT / "README.md"] = main_readme()
     return outdated(pages)
 
 

@@ -29,7 +29,7 @@ from outcome import Outcome, read_outcome
 ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
 PROGRESS_EVERY = 25  # seconds
-FAULTS = "docs/faults.md"
+FAULTS = "tests/faults/faults.md"
 LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
 RUNBOOK = "tests/scenarios/test_molecule.py::test_the_main_job"
@@ -163,7 +163,7 @@ PARTS = (
     ),
     Part(
         "faults",
-        "everything that may go wrong, the quickstart, more Molecule; writes docs/faults.md",
+        f"everything that may go wrong, the quickstart, more Molecule; writes {FAULTS}",
         f"{SCENARIOS} {' '.join(FAULT_TESTS)} {ON_HOSTS} --faults-table={FAULTS}",
     ),
     Part(
