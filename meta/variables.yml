@@ -291,7 +291,7 @@ deploy:
     default: false
     description: >-
       Deploy even if the access control of the application's port would lock the users of a route
-      out, or would open a protected route to everybody.
+      out. It never opens a protected route.
   aether_deploy_allow:
     type: list
     elements: str

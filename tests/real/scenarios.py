@@ -41,6 +41,7 @@ from api_keys import keys_of_the_manual
 from bad_restart import restart_refused, restart_undone
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
+from protected_route import protected_route
 from habits import habits, keeps
 from jump_host import behind_a_jump_host
 from migrations import hanging_migration
@@ -328,6 +329,7 @@ SCENARIOS = {
         behind_a_jump_host,
         adopt,
         keys_of_the_manual,
+        protected_route,
         form,
         blueprint,
         scale,

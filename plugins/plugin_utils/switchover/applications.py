@@ -22,6 +22,7 @@ from ...module_utils.cluster.blueprints import Slice
 from ...module_utils.cluster.count_rule import CountRule, RuledCounts, counts_for, lowering_warnings
 from ...module_utils.cluster.needs import Manifest, hanging_tasks
 from ...module_utils.cluster.new_version import NewVersion
+from ...module_utils.cluster.open_routes import opened_by_start
 from ...module_utils.cluster.report import short
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
@@ -42,6 +43,7 @@ class Applications:
     target_generation: str
     blueprint: str = ""  # the file of a new version
     jar_folders: Sequence[str] = ()
+    public_nodes: Sequence[str] = ()  # of the target, with aether_app_access: public
 
     def findings(self) -> Iterator[Finding]:
         """Raises AetherError (``bad_input``) for a blueprint that cannot be read."""
@@ -51,7 +53,10 @@ class Applications:
             copied = [m for artifact, m in self._on_source.items() if counts.get(artifact)]
             # What runs on an April build starts there again, as in a restore.
             proven = [] if self.source_generation == RC4 else copied
-            yield from hanging_tasks([*copied, *self._built.values()], proven)
+            slices = [*copied, *self._built.values()]
+            yield from hanging_tasks(slices, proven)
+            routes = [route for manifest in slices for route in manifest.routes]
+            yield from opened_by_start(routes, self.public_nodes)
 
     def differences(self) -> Iterator[str]:
         if self.blueprint and self._build is None:

@@ -37,6 +37,7 @@ from ...module_utils.saving import saved
 from ...module_utils.saving.agreement import node_of
 from ..hosts.facts import wrong_settings
 from ..hosts.inventory_jar import jar_checksum
+from ..inventory.app_access import is_public
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
 from ..inventory.window import window
@@ -86,6 +87,7 @@ class Planner:
             target_generation=_generation(groups.nodes(groups.target)),
             blueprint=blueprint or "",
             jar_folders=groups.option("aether_jars") or (),
+            public_nodes=[node.host for node in groups.nodes(groups.target) if is_public(node)],
         )
 
     @cached_property

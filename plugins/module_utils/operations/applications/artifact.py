@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 
 from ...basics.errors import Data, Options
@@ -13,8 +14,11 @@ from ...basics.findings import Finding
 from ...basics.names import as_node_writes
 from ...basics.options import options, required
 from ...cluster.blueprints import coordinate_findings
+from ...cluster.open_routes import opened_by_slices
 from ...cluster.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar, verify
+from ...host.jars.slice_jar import read_slice
+from ..route_security import public_members
 from ..session import Session, common_result
 from ..via_leader import bad_input, failing_with, key_refusals, refused
 from .jars import Jars, sha1_of, unlisted_members
@@ -52,6 +56,10 @@ def run(params: Options, session: Session) -> Data:
         return result("%s is in the repository already, with the same content." % name, sha1)
     found = [finding for finding in refusals if finding.code != "jar_disk"]
     found += unlisted_members(session)
+    if name in look.layout.targets:  # its next instance loads this JAR
+        with suppress(UnfitJar):
+            routes = read_slice(Path(params["src"])).routes
+            found += opened_by_slices(routes, public_members(session))
     if jars.is_uploaded:
         found += unsafe_to_write(look, params["allow_starting"])
         found += key_refusals("OPERATOR", session)
