@@ -133,6 +133,13 @@ options:
     type: bool
     default: false
     version_added: 0.5.0
+  remove_secrets:
+    description:
+      - With O(state=stopped), remove the secrets that the collection has written for this node or
+        keeper. A node that has lost any cannot start until its files are written again.
+    type: bool
+    default: false
+    version_added: 0.15.0
   install_dir:
     description: Where C(releases/) and the link C(current) are.
     type: path
@@ -329,6 +336,7 @@ from ..module_utils.generations.rc4.ids import name_in
 from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, with_identity
 from ..module_utils.host.installed.drop_in_changes import note_start
 from ..module_utils.host.installed.running import overwritten, refuse_foreign
+from ..module_utils.host.installed.secret_files import remove_secrets
 from ..module_utils.host.installed.service import end, last_start, secrets
 from ..module_utils.host.installed.written_files import FILE, WrittenFiles
 from ..module_utils.host.notes.locking import change_lock
@@ -359,7 +367,7 @@ ARGUMENT_SPEC = {
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
-    **options(process="", purge=False, for_next_start=False),
+    **options(process="", purge=False, remove_secrets=False, for_next_start=False),
     **options(cluster_port=8090, management_port=8080, timeout=30.0, settle=0.5),
 }
 
@@ -418,6 +426,18 @@ def overrides_mask(module: Any) -> bool:
     return bool(may_restart) or properties(module)["ActiveState"] != "active"
 
 
+def forget_secrets(module: Any) -> list[str]:
+    """Remove the secrets of the stopped service, and return the paths that had any."""
+    try:
+        paths = remove_secrets(module.params["service"], module.check_mode)
+    except OSError as error:
+        text = f"The secrets cannot be removed: {error}. Fix that, and run the playbook again."
+        module.fail_json(msg=with_code(text, "not_removed"))
+    if paths and not module.check_mode:
+        systemctl(module, "daemon-reload")
+    return paths
+
+
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given, is_real = module.params, not module.check_mode
@@ -468,6 +488,8 @@ def main() -> None:
             systemctl(module, "daemon-reload")
     if state == "stopped" and given["purge"]:
         files.changed += purge(module)
+    elif state == "stopped" and given["remove_secrets"]:
+        files.changed += forget_secrets(module)
     changed = acted or bool(files.changed)
     diffs = [scrubbed(diff, secrets(diff["before"], {})) for diff in files.diffs]
     result = {"changed": changed, "changed_files": files.changed, "diff": diffs, **noted}

@@ -83,7 +83,7 @@ def host_findings(host: Host) -> Iterator[str]:
     if unit["LoadState"] == "not-found":
         yield "%s has no service on its host. The playbook site installs a member." % node
     elif look.get("fenced"):
-        yield "%s does not run on this host: it was replaced, so its service is blocked." % node
+        yield f"{node} does not run on this host: it was replaced or removed, so it is blocked."
     elif unit["SubState"] == "start-pre":
         yield "%s waits for other members before it starts. Its journal says for which." % node
     elif unit["ActiveState"] == "inactive" and unit["Result"] == "success":

@@ -17,7 +17,7 @@ from ...module_utils.cluster.member_step import MemberStep
 from ..hosts.inventory_jar import KEEPING_BUILD, jar_problem
 from ..inventory.variables import HostVariables, value_of
 from ..plain import plain
-from ..run_state import PLAN, Result
+from ..run_state import PLAN, HostResults, Result
 
 
 @dataclass(frozen=True)
@@ -118,10 +118,13 @@ class Gates:
 
     @property
     def purges_host(self) -> bool:
-        if self.variables["aether_change"] != "remove":
+        """Whether a member has left in a full restart, and its host has files to delete."""
+        if self.variables["aether_change"] not in ("remove", "full_restart"):
             return False
         node = self.variables.get("aether_node_id") or self.variables.host
-        return bool(value_of("aether_purge", self.variables)) and node not in self._plan["members"]
+        has_secrets = HostResults(self.variables).state.has_secrets
+        has_files = has_secrets or value_of("aether_purge", self.variables)
+        return bool(has_files) and node not in self._plan["members"]
 
     # --- the end of a run
 

@@ -55,7 +55,8 @@ def keeper_service(
         purge = own is None and bool(variables.get("aether_purge"))  # the saved states stay
         if before_change or not (purge or may_have_keeper(run)):
             return None
-        return {"service": service, "state": "stopped", "enabled": False, "purge": purge}
+        stopped = {"service": service, "state": "stopped", "enabled": False}
+        return {**stopped, "purge": purge, "remove_secrets": own is None}
     may_have_joined = run.own.state.active and run.plan.change in ("add", "replace")
     if before_change and not (may_have_keeper(run) or may_have_joined):
         return None

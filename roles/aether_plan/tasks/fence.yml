@@ -9,6 +9,7 @@
     node_id: "{{ aether_replace }}"
     state: stopped
     enabled: false
+    remove_secrets: true
     files:
       - path: "{{ aether__fence }}"
         content: "[Unit]\nAssertPathExists=!{{ aether__fence }}\n"
@@ -23,6 +24,7 @@
     service: "{{ lookup(aether__read, aether__name, host=aether_old_host, default='aether-keeper') }}"
     state: stopped
     enabled: false
+    remove_secrets: true
   vars: {aether__name: aether_keeper_service_name}
   delegate_to: "{{ aether_old_host }}"
   run_once: true

@@ -30,6 +30,7 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
     # A removed node needs another step while its unit exists: a purge may be unfinished.
     purged = remove if params["purge"] else ()
     unpurged = [h for h in reached if h.id in purged and h.state.peers]
+    unpurged += [h for h in reached if h.id in remove and h.state.has_secrets]
     idle = [h for h in reached if not (h.state.active or h.state.enabled)]
     differing = params.get("differing", ())
     want = Want(

@@ -155,6 +155,13 @@ def test_a_node_that_runs_and_does_not_answer_is_not_touched():
         assert codes(planned(made, "start", hosts=[host(made, i, **ABSENT) for i in THREE])) == []
 
 
+def test_a_stopped_member_with_secrets_still_gets_its_step(three):
+    left = host(three, "n4", peers=["n4:127.0.0.1:8090"], has_secrets=True, **ABSENT)
+    hosts = [*(host(three, i) for i in THREE), left]
+    (step,) = planned(three, "remove", hosts=hosts, remove=["n4"])["steps"]
+    assert (step["node"], step["action"]) == ("n4", "stop")
+
+
 def test_a_purge_that_was_interrupted_goes_on(three):
     left = host(three, "n4", peers=["n4:127.0.0.1:8090"], **ABSENT)
     hosts = [*(host(three, i) for i in THREE), left]
