@@ -18,7 +18,7 @@
 # 3. Check the new hosts, and install Java and Aether on them.
 #      roles/aether_preflight/tasks/one_batch.yml
 #      roles/aether_plan/tasks/prepare_host.yml
-# 4. With aether_graceful, if no member has room for a drain: start one new node first, so that it
+# 4. If no member has room for a drain: start one new node first, so that it
 #    can take the instances of each member that restarts.
 #      "Start a new node before any member stops" in playbooks/change_members.yml
 # 5. Restart the old members, and start the new nodes, in the order of the plan. This play has

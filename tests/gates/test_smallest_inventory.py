@@ -34,7 +34,7 @@ def test_a_member_is_drained_unless_no_slice_runs(hosts):
     run = hosts.run(RESTART, "--limit", "n2")
     assert run.code == 0 and run.started and not run.of_task(LEAVE)
     deploy_cart(hosts.cluster, instances=2)
-    [member, _other] = hosts.cluster.hosts("cart")
+    member = next(n for n in ("n3", "n2") if hosts.cluster.get(n, "/api/node/slices").get("slices"))
     run = hosts.run(RESTART, "--limit", member)
     assert run.code == 0 and run.of_task(LEAVE) and "WARNING" not in run.output
     assert not hosts[member].was_stopped_with_instances
