@@ -150,7 +150,8 @@ def test_no_part_of_a_secret_is_shown_when_its_use_fails(tmp_path):
         lab.play("site", None, "-vvv", "--diff")
         (tmp_path / "shop.toml").write_text(BLUEPRINT)
         shop = {"aether_blueprint": str(tmp_path / "shop.toml")}
-        lab.play("scale_slices", None, "-vvv", **shop)
+        slice_jar(tmp_path / "cart-1.0.0.jar", "org.example:cart:1.0.0", routes=[ROUTE])
+        lab.play("deploy", None, "-vvv", **shop, aether_min_healthy_time=1)
         (tmp_path / "shop.toml").write_text(BLUEPRINT.replace("1.0.0", "1.1.0"))
         slice_jar(tmp_path / "cart-1.1.0.jar", "org.example:cart:1.1.0", routes=[ROUTE])
         check = {"aether_check_path": "/none", "aether_healthy_deadline": 10}
