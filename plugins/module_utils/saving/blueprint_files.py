@@ -33,7 +33,7 @@ def note_of(identity: str) -> str:
 
 
 def as_note(text: str) -> str:
-    """Put the text on one line, because the client removes line breaks from answers."""
+    """Put the text on one line, which keepers of 0.14.0 and earlier read unchanged."""
     return json.dumps(text) if text else ""
 
 

@@ -13,6 +13,7 @@ from functools import cached_property
 
 from ansible import constants as C
 
+from ...module_utils.api.untrusted import printable
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import RC4
@@ -144,9 +145,9 @@ class Planner:
             if member and member not in names and api.HAS_NODE_OVERRIDES:
                 yield Finding(
                     "node_override",
-                    f"The configuration override {key} is only for {member}, which is not in"
-                    f" {self.target.group}. Put it into aether_host_config, and remove it with"
-                    " aether_settings.",
+                    f"The configuration override {printable(key)} is only for {member}, which is"
+                    f" not in {self.target.group}. Put it into aether_host_config, and remove it"
+                    " with aether_settings.",
                 )
 
     def summary(self) -> list[str]:
@@ -168,7 +169,7 @@ class Planner:
         if self.state:
             yield from _side_effects(self.state, source.survey.generation == RC4)
             if self.state.left_out:
-                yield f"Not copied, as allowed: {', '.join(self.state.left_out)}."
+                yield printable(f"Not copied, as allowed: {', '.join(self.state.left_out)}.")
         elif stages.OPEN in self.plan.stages:
             yield f"What streams and entities hold on {source.group} does not move."
             if source.survey.generation == RC4:
