@@ -74,6 +74,12 @@ def refusals(lab: Lab):
     yield "inventory", limits.MEMBERS, lab.play("status", None, *lab.of_hosts(**more), ok=False)
 
 
+def processor_seconds() -> float:
+    """Of the commands so far, without what the hosts have computed."""
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
+
+
 def measure(say) -> dict:
     with (
         tempfile.TemporaryDirectory() as folder,
@@ -90,14 +96,19 @@ def measure(say) -> dict:
         assert "No copy" not in replaced.text, replaced.tail()
         say("inputs past their limits")
         seconds = {}
+        computing = {}
+        before = processor_seconds()
         for name, limit, result in refusals(lab):
             assert limit.exceeded in result.text, result.tail()
             seconds[name] = round(result.seconds, 1)
+            computing[name] = round(processor_seconds() - before, 1)
+            before = processor_seconds()
     return {
         "deploy_seconds": round(deployed.seconds, 1),
         "replace_seconds": round(replaced.seconds, 1),
         "largest_process_mib": resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10,
         "refusal_seconds": seconds,
+        "refusal_processor_seconds": computing,
         "bar": BAR,
         "within": max(seconds.values()) <= BAR,
         "conditions": {"mb": MB, "address_space": CAP, "node": "simulated"},

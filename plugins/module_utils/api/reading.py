@@ -20,14 +20,16 @@ from typing import Any, Callable, NamedTuple
 from urllib.parse import quote
 
 from ..basics.errors import Data
+from ..basics.limits import MEMBERS, SETTINGS, SLICES
 from ..basics.names import LONGEST, is_artifact, is_node_id
 from .client import LONGEST_SENTENCE, Answer, Client, refusal
 from .endpoints import Endpoint, EndpointTrouble
 from .untrusted import Cleaner, printable
 
 Entries = list[Data]
-MOST = 1_000  # slices, or instances of one; far above real clusters
-MOST_NODES = 100  # members and workers
+MOST = SLICES.most  # slices, or instances of one
+MOST_NODES = MEMBERS.most  # members and workers
+MOST_NAMES = 5 * SETTINGS.most  # a member shows its file and its environment with the overrides
 LARGEST = 2**53  # every JSON reader can represent the integers up to this one
 
 
@@ -145,7 +147,7 @@ class Fields:
 
     def names(self) -> list[str]:
         """The keys of the object, as the member has them."""
-        if len(self.plain) > MOST or "" in self.plain:
+        if len(self.plain) > MOST_NAMES or "" in self.plain:
             raise self.unfit("a map of names")
         return list(self.plain)
 

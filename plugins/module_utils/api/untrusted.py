@@ -22,6 +22,7 @@ HIDDEN = "********"
 SHORTEST = 8  # a shorter secret may be part of a name
 DEEPEST = 20  # lists and maps in each other
 MOST_VALUES = 200_000
+STRING = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"?', re.S)
 OTHER = "\N{REPLACEMENT CHARACTER}"
 # What moves a terminal's cursor or reverses its text, except tabs and line feeds.
 CONTROLS = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
@@ -30,7 +31,8 @@ HALF_CHARACTER = re.compile(r"[\ud800-\udfff]")
 
 def parse_answer(data: bytes) -> Any:
     """Return the JSON document as it is. Raises ValueError where none is worth reading."""
-    if sum(map(data.count, (b",", b"[", b"{"))) > MOST_VALUES:
+    # The first count is quicker, but includes the text of strings.
+    if _separators(data) > MOST_VALUES and _separators(STRING.sub(b"", data)) > MOST_VALUES:
         raise ValueError("too many values")
     # Not strict: Aether leaves most control characters unescaped (docs/product.md 4).
     reader = json.JSONDecoder(
@@ -40,6 +42,10 @@ def parse_answer(data: bytes) -> Any:
         return _with_texts(reader.decode(data.decode("utf-8")), _encodable)
     except RecursionError:
         raise ValueError("nested too deeply") from None
+
+
+def _separators(data: bytes) -> int:
+    return sum(map(data.count, (b",", b"[", b"{")))
 
 
 def printable(text: str) -> str:

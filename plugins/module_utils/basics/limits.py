@@ -35,22 +35,23 @@ class Limit(NamedTuple):
         return f"exceeds the limit of {self.shown} for {self.what}"
 
 
-BLUEPRINT_SIZE = Limit("a blueprint", 256 * KIB)
+BLUEPRINT_SIZE = Limit("a blueprint", 128 * KIB)
 SLICES = Limit("the slices of a cluster", 1_000, is_size=False)
 INSTANCES = Limit("the instances of a slice", 1_000, is_size=False)
 JAR_SIZE = Limit("a JAR, packed or unpacked", 2 * GIB)
 JAR_DIRECTORY = Limit("the list of files in a JAR", 16 * MIB)
 JAR_MANIFESTS = Limit("the manifests in a JAR", 8 * MIB)
 JAR_MIGRATIONS = Limit("the migrations in a JAR", 64 * MIB)
-SETTINGS_SIZE = Limit("the settings that a cluster stores", 2 * MIB)
+# A starting member gets the whole state in one message of 1 MiB at most (docs/product.md 2).
+SETTINGS_SIZE = Limit("the settings that a cluster stores", 512 * KIB)
 SETTINGS = Limit("the number of settings", 1_000, is_size=False)
-NAME_LENGTH = Limit("the characters in a name", 200, is_size=False)
-CONFIG_SIZE = Limit("the configuration of a node", 1 * MIB)
+CONFIG_SIZE = Limit("the configuration of a node", 512 * KIB)
 STATE_FILE = Limit("a file of a saved state other than a JAR", 32 * MIB)
 MEMBERS = Limit("the hosts of a cluster", 100, is_size=False)
+NAME_LENGTH = Limit("the characters in a name", 200, is_size=False)
 
 TABLE = (
     *(BLUEPRINT_SIZE, SLICES, INSTANCES),
     *(JAR_SIZE, JAR_DIRECTORY, JAR_MANIFESTS, JAR_MIGRATIONS),
-    *(SETTINGS_SIZE, SETTINGS, NAME_LENGTH, CONFIG_SIZE, STATE_FILE, MEMBERS),
+    *(SETTINGS_SIZE, SETTINGS, CONFIG_SIZE, STATE_FILE, MEMBERS, NAME_LENGTH),
 )

@@ -12,6 +12,8 @@ from __future__ import annotations
 
 import re
 
+from .limits import NAME_LENGTH
+
 NODE_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 ARTIFACT = re.compile(
     r"[a-z][a-z0-9_-]*(\.[a-z][a-z0-9_-]*)+:[a-z0-9]+(-[a-z0-9]+)*:"
@@ -19,7 +21,7 @@ ARTIFACT = re.compile(
     r"[0-9]+\.[0-9]+\.[0-9]+([.-][A-Za-z0-9][A-Za-z0-9_-]*)?"
 )
 HOST = re.compile(r"[\w.:\[\]-]+")  # a name, or an address of either kind
-LONGEST = 200
+LONGEST = NAME_LENGTH.most
 # Ends the names in the copy of an application that serves during a deployment.
 STAND_IN_SUFFIX = "-former"
 # Words in a version.

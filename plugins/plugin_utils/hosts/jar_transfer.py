@@ -9,7 +9,6 @@ The module reaches only the members' API from there. The controller reaches the 
 
 from __future__ import annotations
 
-import json
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -19,7 +18,7 @@ from ansible import constants as C
 
 from ...module_utils.basics.errors import AetherError
 from ...module_utils.operations.applications.jars import sha1_of
-from ...module_utils.saving import saved
+from ...module_utils.saving import saved, stored
 from ..ansible_compat.remote_host import RemoteHost
 from .disks import HostDisks, fetch_file
 
@@ -35,9 +34,9 @@ class CarriedJars:
         """Those of a saved state that a host lacks. The module says if the state is damaged."""
         try:
             with self._fetched("%s/%s" % (path, saved.STATE)) as file:
-                artifacts = json.loads(file.read_bytes())["artifacts"]
+                artifacts = stored.load(file, {}, saved.FORMAT)["artifacts"]
             wanted = {name: entry["sha1"] for name, entry in artifacts.items()}
-        except (OSError, ValueError, LookupError, TypeError, AttributeError):
+        except (AetherError, OSError, ValueError, LookupError, TypeError, AttributeError):
             return
         for artifact, known in self._checksums(list(wanted)).items():
             nodes = [node for node, sha1 in known.items() if not sha1]

@@ -18,7 +18,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
-from ...basics.limits import CONFIG_SIZE, NAME_LENGTH, SETTINGS
+from ...basics.limits import CONFIG_SIZE, SETTINGS
 from .sections import Database
 
 Tree = Mapping[str, Any]
@@ -245,8 +245,6 @@ def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> 
             return "is not possible here. Use %s" % instead
     if not re.fullmatch(r"[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*", name):
         return "has a dot or another character that no key may have. Write a section in a section"
-    if len(name) > NAME_LENGTH.most:
-        return NAME_LENGTH.exceeded
     if not all(map(_is_read, parts)):
         return (
             "has no value that Aether reads. Use a text without control characters, a number"

@@ -52,11 +52,15 @@ class NoSlice(UnfitJar):
 
 
 class BlueprintJar(NamedTuple):
-    """``text``: the blueprint. ``checksums``: the CRC32 of each entry, by its path."""
+    """``text``: the blueprint. ``checksums``: the CRC32 of each entry, by its path.
+
+    ``size``: bytes when it is unpacked.
+    """
 
     path: Path
     text: str
     checksums: Mapping[str, int]
+    size: int
 
     @property
     def migrations(self) -> dict[str, dict[str, int]]:
@@ -135,7 +139,9 @@ def read_blueprint(path: Path) -> BlueprintJar:
         if not text:
             raise UnfitJar(path, "is no JAR of a blueprint: it has no %s" % BLUEPRINT)
         archive.verify()
-        return BlueprintJar(path, text, {name: e.CRC for name, e in archive.entries.items()})
+        checksums = {name: entry.CRC for name, entry in archive.entries.items()}
+        size = sum(entry.file_size for entry in archive.entries.values())
+        return BlueprintJar(path, text, checksums, size)
 
 
 def is_same_code(one: Jar, other: Jar) -> bool:

@@ -12,6 +12,8 @@ from ...cluster.stored_limits import too_many_settings, too_many_slices
 from ...saving.blueprint_files import as_note, note_of
 from ..session import Session
 
+COPIES = 3  # while a file is replaced: its own note, that of the rollback, and the stand-in's
+
 
 def past_limits(session: Session, plan: SlicePlan) -> list[Finding]:
     """Refuse a blueprint whose slices or file would take the cluster past a limit."""
@@ -20,6 +22,7 @@ def past_limits(session: Session, plan: SlicePlan) -> list[Finding]:
     refusals = too_many_slices(session.last.layout.targets, plan.wanted)
     if plan.blueprint.more or plan.policy.keep_file:
         before = session.ask_witness(session.dialect.overrides) or {}
-        after = {**before, note_of(plan.id): as_note(plan.blueprint.text)}
-        refusals += too_many_settings(after, before)
+        key = note_of(plan.id)
+        after = {**before, key: COPIES * as_note(plan.blueprint.text)}
+        refusals += too_many_settings(after, {**before, key: COPIES * (before.get(key) or "")})
     return refusals

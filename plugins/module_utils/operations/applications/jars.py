@@ -339,15 +339,19 @@ class Jars:
                 " aether_repositories: [builtin, local], and run rolling_restart."
             )
             found.append(Finding("jar_disk", text))
-        if self.is_uploaded and size >= LARGEST_UPLOAD:
-            text = (
-                "%s has %d MB, and the cluster's own repository takes less than 10. Set"
-                " aether_repositories: [local, builtin], run rolling_restart, and then this again"
-                " on a controller that reaches the hosts: the members then look on their disks"
-                " first."
-            )
-            found.append(Finding("too_large", text % (artifact, size >> 20)))
-        return found
+        return found + self.too_large(artifact, size)
+
+    def too_large(self, artifact: str, size: int) -> list[Finding]:
+        """Refuse a JAR that the cluster's own repository needs, but would lose."""
+        if not self.is_uploaded or size < LARGEST_UPLOAD:
+            return []
+        text = (
+            "%s has %d MB, and the cluster's own repository takes less than 10. Set"
+            " aether_repositories: [local, builtin], run rolling_restart, and then this again"
+            " on a controller that reaches the hosts: the members then look on their disks"
+            " first."
+        )
+        return [Finding("too_large", text % (artifact, size >> 20))]
 
     def not_taken(self, artifact: str, sha1: str, known: Mapping[str, str]) -> list[Finding]:
         """Why the cluster's own repository would refuse a JAR. ``known``: its ``checksums``."""

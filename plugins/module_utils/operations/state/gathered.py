@@ -38,7 +38,7 @@ from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
 from ...saving.wanted_state import idle_stand_ins, without_blueprints
-from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
+from ..applications.jars import LARGEST_DOWNLOAD, LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
 from .pauses import read_paused
@@ -240,10 +240,11 @@ class Gathered:
         """
         session = self.session
         sha1, size = self.state.artifacts[artifact]
+        most = min(size, LARGEST_DOWNLOAD)
         members = dict.fromkeys([*self.agreed.members, *self.told])
         for member in sorted(members, key=session.hanging.count):
             try:
-                data = session.ask(member, session.dialect.download, artifact, size)
+                data = session.ask(member, session.dialect.download, artifact, most)
             except EndpointTrouble as error:
                 session.hanging += [member] if error.trouble.kind == "hanging" else []
                 self.unreadable[artifact] = "%s: %s" % (member, error)

@@ -11,7 +11,6 @@ import sys
 
 from ...api.client import Client, Endpoint, Write
 from ...basics.errors import Data, Options
-from ...basics.limits import NAME_LENGTH
 from ...basics.options import options, required
 from ...cluster.load import THRESHOLDS
 from ..session import Session
@@ -52,8 +51,6 @@ def _wanted(params: Options) -> Shown | None:
     highest, wrong = 1 if metric.endswith(".usage") else sys.float_info.max, ""
     if not METRIC.fullmatch(metric):
         wrong = "names of metrics have letters, digits, '.', '_' and '-'"
-    elif len(metric) > NAME_LENGTH.most:
-        wrong = f"it {NAME_LENGTH.exceeded}"
     elif is_absent:
         wrong = "state: absent takes no levels" if levels else ""
     elif len(levels) < 2:
