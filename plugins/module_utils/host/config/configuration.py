@@ -33,6 +33,11 @@ VARIABLE = re.compile(
 # ``GET /api/config`` hides the values of keys with one of these words.
 HIDDEN = re.compile("password|secret|key|token", re.I)
 CREDENTIALS = re.compile(r"://[^/?#\s]*@")
+ACCESS = ("app-http.security_mode", "app-http.jwks_url")
+ACCESS_IN_FILE = (
+    f"Aether reads {' and '.join(ACCESS)} only from its file. Set aether_app_access, and"
+    " app-http.jwks_url in aether_config."
+)
 
 # Key -> the variable of the collection that it has.
 OF_VARIABLES = {

@@ -17,7 +17,7 @@ from ...api.client import Client, Endpoint, Write
 from ...api.untrusted import printable
 from ...basics.errors import Data, Options
 from ...basics.options import options
-from ...host.config.configuration import is_hidden
+from ...host.config.configuration import ACCESS, ACCESS_IN_FILE, is_hidden
 from ..session import Session
 from ..via_leader import bad_input
 from .for_all import HIDDEN, SPEC, Shown, set_for_all
@@ -78,6 +78,9 @@ def _wanted(params: Options, session: Session) -> Shown:
     for name, value in params["logging"].items():
         # YAML reads the level OFF as false.
         wanted["logging %s" % name] = "OFF" if value is False else value and str(value).upper()
+    # GET /api/config would show them, and so hide that protected routes are open.
+    if any(params["config"].get(name) is not None for name in ACCESS):
+        raise bad_input([ACCESS_IN_FILE])
     is_valid = all(VALID.fullmatch("%s=%s" % entry) for entry in wanted.items())
     has_many = any(isinstance(value, (dict, list)) for value in params["config"].values())
     is_wrong_node = node and (params["logging"] or members and node not in members)
