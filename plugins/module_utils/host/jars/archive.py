@@ -100,7 +100,7 @@ class Archive:
 def opened(jar: Jar) -> Iterator[Archive]:
     """Open a JAR. Raises UnfitJar, also for damage that the block runs into."""
     try:
-        file = io.BytesIO(jar) if isinstance(jar, bytes) else _JarFile(io.FileIO(jar))
+        file = io.BytesIO(jar) if isinstance(jar, bytes) else _JarFile(jar.open("rb", buffering=0))
     except OSError as error:
         raise UnfitJar(jar, f"cannot be read ({error.strerror})") from error
     with file:
