@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.run_operation import failure
+from ..plugin_utils.hosts.identity_gate import failure_of_inspections
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.plain import plain
 from ..plugin_utils.run import state_choice
@@ -33,6 +34,8 @@ class ActionModule(ActionBase):
         inventory = Inventory(task_vars, self._templar.template)
         run = RunState(inventory.hostvars, inventory.here.host)
         choose = MOMENTS[self._task.args["moment"]]
+        if choose is state_choice.on_request and (refused := failure_of_inspections(inventory)):
+            return refused
         try:
             choice = choose(state_choice.host_states(inventory), run, inventory.here)
         except AetherError as error:

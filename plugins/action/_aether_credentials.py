@@ -18,6 +18,7 @@ from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.credentials.next_start import refusals
 from ..plugin_utils.credentials.proof import Proof
 from ..plugin_utils.hosts.disks import HostDisks
+from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import refusing, value_of
 from ..plugin_utils.render.node_files import certificate_files, secrets_file
@@ -43,6 +44,8 @@ class ActionModule(ActionBase):
             seen = self._on_host("aether_host_info", inventory.options_of(OPTIONS), task_vars)
         if seen.get("failed"):
             return seen
+        if failure := failure_of_visit(inventory, seen):
+            return {**failure, "refused": True}
         access = {**inventory.access(), **_from_environment()}
         proof = Proof(inventory, access, {variables.host: seen}, HostDisks(self, inventory).ask)
         if refusal := next(refusals(inventory, seen, proof), None):

@@ -14,6 +14,7 @@ from ..module_utils.basics.errors import Data
 from ..module_utils.host.inspection import OPTIONS
 from ..plugin_utils.ansible_compat.connections import use_pipelining_beside_roll
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
+from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
@@ -40,5 +41,7 @@ class ActionModule(ActionBase):
             return dict(result)
 
         if not arguments.get("lock"):
-            return visit(None)
+            seen = visit(None)
+            is_gate = task_vars.get("aether__checks_identity")
+            return {**seen, **failure_of_visit(inventory, seen)} if is_gate else seen
         return as_this_run(RemoteHost(self, task_vars), arguments["lock"], visit)

@@ -21,6 +21,7 @@ from ..module_utils.host.config.sections import Database
 from ..module_utils.host.preflight.reachability import reach_targets
 from ..plugin_utils.ansible_compat.connections import LOCAL, use_pipelining
 from ..plugin_utils.hosts.facts import wanted
+from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.render import generations
@@ -71,6 +72,8 @@ class ActionModule(ActionBase):
             result["clock"].update(sent=sent, received=time.time())
         if "ports" in result:  # later tasks do not know the variables that the role was given
             result["wants"] = wanted(inventory.variables_of(inventory.here.host))
+        if task_vars.get("aether__checks_identity"):
+            result.update(failure_of_visit(inventory, result))
         return result
 
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Adds the name of this run to the arguments of aether_lock."""
+"""Adds the name of this run and the node's service to the arguments of aether_lock."""
 
 from __future__ import annotations
 
@@ -13,7 +13,9 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.ansible_compat.connections import use_pipelining_beside_roll
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
+from ..plugin_utils.ansible_compat.variables import delegated_host
 from ..plugin_utils.inventory.cluster import refuse_defaults_of_roles
+from ..plugin_utils.inventory.variables import HostVariables, value_of
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
 
@@ -31,4 +33,9 @@ class ActionModule(ActionBase):
                 result.pop("ansible_facts", None)
             return result
 
-        return as_this_run(RemoteHost(self, task_vars), self._task.args, visit)
+        arguments = dict(self._task.args)
+        if arguments.get("state", "taken") == "taken":
+            host = delegated_host(task_vars) or task_vars["inventory_hostname"]
+            variables = HostVariables(task_vars["hostvars"], host)
+            arguments["service"] = value_of("aether_service_name", variables)
+        return as_this_run(RemoteHost(self, task_vars), arguments, visit)

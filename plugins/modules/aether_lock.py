@@ -62,6 +62,11 @@ options:
     description: The file with the lock. Only root may have write access to its directory.
     type: path
     default: /run/aether.lock
+  service:
+    description: The node's service, for RV(node). Set by the action plugin.
+    type: str
+    default: ""
+    version_added: 0.15.0
   run:
     description: Set by the action plugin.
     type: str
@@ -120,6 +125,11 @@ boot:
   description: Identifies this boot of the host.
   returned: always
   type: str
+node:
+  description: The id and the peer list in the unit of O(service), and whether it runs.
+  returned: with O(service)
+  type: dict
+  version_added: 0.15.0
 msg:
   description: The state of the lock in a sentence.
   returned: always
@@ -128,19 +138,41 @@ msg:
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.basics.errors import Data
 from ..module_utils.basics.options import options
+from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, peers_of
 from ..module_utils.host.notes.locking import DEFAULT_PATH, change_lock
+from ..module_utils.host.notes.pending_files import invocation_of
+from ..module_utils.host.system.machine import boot_id, read_text
+from ..module_utils.host.system.unit import UNIT, is_own
 
 ARGUMENT_SPEC = {
     **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[]),
-    **options(doing="", leaving=[], boot="", run="", owner=""),
+    **options(doing="", leaving=[], boot="", run="", owner="", service=""),
     **options("path", path=DEFAULT_PATH),
 }
 
 
+def installed_node(service: str) -> Data:
+    """Say which node the collection has installed here. Empty if there is none."""
+    if not is_own(UNIT % service):
+        return {}
+    unit = read_text(UNIT % service)
+    return {
+        "node_id": node_id_of(unit),
+        "peers": peers_of(unit),
+        "fresh_ids": has_fresh_ids(unit),
+        "active": bool(invocation_of(service)),
+        "boot_id": boot_id(),
+    }
+
+
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    module.exit_json(changed=False, **change_lock(module, **module.params))
+    result = change_lock(module, **module.params)
+    if module.params["service"]:
+        result["node"] = installed_node(module.params["service"])
+    module.exit_json(changed=False, **result)
 
 
 if __name__ == "__main__":

@@ -24,7 +24,6 @@ from ..inventory.cluster import (
     cluster_name,
     member_of,
     members_of,
-    variable_of,
     wrong_members,
 )
 from ..inventory.download_url import shown
@@ -40,6 +39,7 @@ from ..render import generations
 from ..render.node_files import node_findings
 from ..render.wanted_node import wanted_node
 from ..run_state import HostResults
+from .identity_gate import own_names
 from .inventory_jar import is_needed, jar_of, jar_problem, jar_to_check
 
 # What the preflight compares with the hosts, without the beginning "aether_".
@@ -94,7 +94,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             seen=seen if "active" in seen else {},
             wanted_release=(installed or checksum)[:12].lower(),
             installed_id=generations.installed_id(seen),
-            own_names=_own_names(variables),
+            own_names=own_names(variables),
             wanted_jar=named,
             wanted_generation=named.get("generation", ""),
             installed=bool(installed),
@@ -120,16 +120,6 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         elif check and not errors and not any(look.get("active") for look in looks):
             member["lockout"] = lockout(inventory, variables, starts)  # no member can be asked
     return found + [{**member, "retired": True} for member in retired]
-
-
-def _own_names(variables: HostVariables) -> list[str]:
-    """List the options that aether_uninstall needs to find this cluster's services on the host."""
-    names = []
-    for option in ("service", "keeper_service_name", "state_dir"):
-        name = variable_of(option)
-        if not variables.wrong(name) and value_of(name, variables) != value_of(name, {}):
-            names.append(f"{option}={value_of(name, variables)}")
-    return names
 
 
 def _for_later_steps(variables: HostVariables) -> Data:
@@ -205,7 +195,7 @@ def for_status(inventory: Inventory) -> list[Data]:
         if "digests" not in seen:
             continue
         member["installed_id"] = generations.installed_id(seen)
-        member["own_names"] = _own_names(variables)
+        member["own_names"] = own_names(variables)
         try:
             jar = jar_of(variables)
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
@@ -267,7 +257,7 @@ def preflight_entry(
         "in_play": in_play,
         "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
         "wants": wants,
-        "own_names": _own_names(variables),
+        "own_names": own_names(variables),
         "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
         "jar": jar,
         "facts": generations.with_names(look, looks) if "clock" in look else None,

@@ -18,6 +18,7 @@ from ..inventory.cluster import Inventory, Member, members_of
 from ..inventory.monitoring import other_side
 from ..inventory.variables import as_list
 from ..run_state import HostResults
+from .identity_gate import identity_refusal
 
 Looks = Mapping[str, Mapping[str, Data]]  # host -> the result ``parts`` of aether_uninstall
 DONE = "Nothing of the cluster %s is left to remove."
@@ -41,8 +42,10 @@ def uninstall_plan(
     parts = {host: whole.parts_on(host) for host in looks}
     done = not any(looks[host][part]["changes"] for host in looks for part in parts[host])
     refusals = " ".join(whole.refusals(play_hosts))
+    visits = {host: look["node"] for host, look in looks.items()}
+    wrong_hosts = identity_refusal(inventory.nodes, visits)  # a dry run has taken no lock
     return {
-        "msg": "No changes were made. " + refusals if refusals else "",
+        "msg": wrong_hosts or (refusals and f"No changes were made. {refusals}"),
         "parts": parts,
         "members": inventory.hosts,
         "done": done,

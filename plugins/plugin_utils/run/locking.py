@@ -21,6 +21,7 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.quorum import majority
 from ...module_utils.host.notes.locking import DEFAULT_PATH
 from ..ansible_compat.remote_host import RemoteHost
+from ..hosts.identity_gate import identity_refusal
 from ..inventory.variables import HostVariables
 from ..run_state import HostResults
 from .heartbeat import Heartbeat
@@ -108,6 +109,11 @@ def lock_verdict(
             text %= answer["msg"], answer["holder"]["run"]
             return {**found, "msg": with_code(text, "locked")}
         found["run"] = answer["holder"]["run"]
+    if not inspected:  # else the plan judges the hosts
+        nodes = [HostVariables(hostvars, host) for host in hosts]
+        visits = {host: answer.get("node", {}) for host, answer in answers.items()}
+        if refusal := identity_refusal(nodes, visits):
+            return {**found, "msg": refusal}
     counts = len(answers), len(living)
     if len(answers) < majority(len(living)):
         text = (

@@ -10,3 +10,4 @@
 
 - name: Look at the host
   ansible.builtin.import_tasks: host.yml
+  vars: {aether__checks_identity: true}

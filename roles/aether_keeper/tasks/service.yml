@@ -2,15 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A keeper restarts its node. A plan has looked already.
+# A keeper restarts its node. The next task compares its id. A plan has looked already.
 - name: Refuse a node that the collection has not installed
   pragmatica.aether.aether_host_info:
-    refuse_foreign: true
+    refuse_foreign: "{{ aether_keeper | bool and [aether_api | default('auto')] | pragmatica.aether.shows_state }}"
   vars: {aether__if_reachable: true}
   register: aether__keeper_look
-  when:
-    - aether__earlier.inspected | length == 0
-    - aether_keeper | bool and [aether_api | default('auto')] | pragmatica.aether.shows_state
+  when: aether__earlier.inspected | length == 0
 
 - name: Start or stop the keeper
   pragmatica.aether._aether_keeper:

@@ -13,6 +13,10 @@
   ansible.builtin.include_tasks: running.yml
   when: aether__node_is_stopped is not defined and aether_reboot == 'always'
 
+- name: Check the host's identity before the patches
+  ansible.builtin.import_tasks: look.yml
+  when: aether__node_is_stopped is not defined and aether_reboot != 'always'
+
 - name: Patch the host
   when: aether_upgrade_packages | bool and not ansible_check_mode
   block:

@@ -4,15 +4,11 @@
 ---
 # A node that runs is stopped and started by several tasks, and no turn lasts that long.
 - name: Ask whether the node runs
-  ansible.builtin.command:
-    argv: [systemctl, show, --property=ActiveState, --value, "{{ aether_service_name | default('aether') }}"]
-  register: aether__unit_state
-  changed_when: false
-  check_mode: false
+  ansible.builtin.import_tasks: look.yml
 
 - name: Note the cluster of a node that runs
   ansible.builtin.set_fact:
-    aether__runs_in: "{{ aether_group | default('aether_nodes') if aether__unit_state.stdout == 'active' else '' }}"
+    aether__runs_in: "{{ aether_group | default('aether_nodes') if aether__before_reboot.active else '' }}"
 
 - name: Refuse to reboot several running members at once
   ansible.builtin.fail:

@@ -41,11 +41,8 @@ roles/aether_keeper/tasks/restore.yml:
 
 roles/aether_keeper/tasks/service.yml:
   Refuse a node that the collection has not installed:
-    runs: {aether__earlier.inspected: {}, aether_keeper: true}
-    skips:
-      - aether__earlier.inspected: {active: true}
-      - aether_keeper: false
-      - aether_api: runbook
+    runs: {aether__earlier.inspected: {}}
+    skips: {aether__earlier.inspected: {active: true}}
   Report a keeper that does not start, or restore the state:
     runs:
       - aether__keeper_fails: true

@@ -15,6 +15,11 @@ roles/aether_reboot/tasks/main.yml:
     skips:
       - aether__node_is_stopped: true
       - aether_reboot: if_required
+  Check the host's identity before the patches:
+    runs: {aether_reboot: never}
+    skips:
+      - aether__node_is_stopped: true
+      - aether_reboot: always
   Patch the host:
     runs: {aether_upgrade_packages: true}
     skips:
@@ -54,6 +59,10 @@ roles/aether_reboot/tasks/main.yml:
   Start the member and wait for sync:
     runs: {ansible_check_mode: false}
     skips: {ansible_check_mode: true}
+
+roles/aether_reboot/tasks/look.yml:
+  Look at the node, and refuse one that the inventory does not name:
+    heeds_errors: always
 
 roles/aether_reboot/tasks/plan.yml:
   Find the package manager:

@@ -30,6 +30,7 @@ class Identity:
     is_active: bool = False
     boot_id: str = ""  # equal if two names lead to one machine; a clone has its own
     own_names: Sequence[str] = ()  # OPTION=VALUE for each service or folder without its usual name
+    is_visited: bool = True
 
     @property
     def differs(self) -> bool:
@@ -66,11 +67,16 @@ def _cause_and_remedy(own: Identity, others: Sequence[Identity]) -> str:
 
 def _of_a_members_id(own: Identity, original: Identity) -> str:
     """``original``: the host to which the inventory gives the id of the installed node."""
-    if own.boot_id and own.boot_id == original.boot_id:
-        return f"{own.host} and {original.host} are one machine. Correct the address of {own.host}."
     if original.installed == own.wanted:
         names = " and ".join(sorted([own.host, original.host]))
         return f"The addresses or ids of {names} are swapped in the inventory. Swap them back."
+    if own.boot_id and own.boot_id == original.boot_id:
+        return f"{own.host} and {original.host} are one machine. Correct the address of {own.host}."
+    if not original.is_visited:
+        return (
+            f"The inventory gives that id to {original.host}. Check ansible_host and aether_node_id"
+            " of both hosts. The playbook status compares all hosts."
+        )
     is_there = original.installed == original.wanted
     if is_there and (original.is_active or not own.is_active):
         return (

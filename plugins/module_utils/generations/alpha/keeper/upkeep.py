@@ -6,9 +6,11 @@
 
 from __future__ import annotations
 
+from ....basics.errors import AetherError
 from ....cluster.look import Look
 from ....cluster.membership import unseen_by
 from ....cluster.routes import Routing
+from ....cluster.symptoms import wrong_identity
 from ....operations.routes import confirmed_routing
 from ....operations.session import Session
 from ....operations.state.upkeep import KeeperHost
@@ -32,6 +34,11 @@ class Upkeep:
         self.own_debt = OwnDebt(host)
 
     def before_saving(self, session: Session, look: Look) -> bool:
+        if why := _other_ids(look):
+            self.node.due = self.node.behind_since = None
+            if not look.holds("majority"):
+                raise AetherError("wrong_id", f"Nothing is saved. {why}")
+            return True
         if self.node.restart_if_hung(session, look):
             return False
         if self.node.restart_if_writes_hang(session, look):
@@ -46,6 +53,9 @@ class Upkeep:
         return not self.node.restart_if_out_of_sync(look)
 
     def after_saving(self, session: Session, look: Look) -> None:
+        if why := _other_ids(look):
+            self.node.host.say(why)
+            return
         routing = confirmed_routing(session) if self.node.host.may_change(look) else Routing()
         if self.routes.repair(session, look, routing):
             return  # a restart, or a blueprint that is applied again, would undo that
@@ -69,3 +79,11 @@ class Upkeep:
         if missing and youngest < PATIENCE:  # later, they only get in sync by a restart
             return "%s may still get in sync." % ", ".join(missing)
         return ""
+
+
+def _other_ids(look: Look) -> str:
+    """Say which members answer under other ids. Then the keeper cannot judge the cluster."""
+    findings = filter(None, (wrong_identity(look, view) for view in look.views))
+    sentences = " ".join(finding.sentence for finding in findings)
+    advice = "The keeper restarts and repairs nothing. Correct the inventory, and run keeper."
+    return f"{sentences} {advice}" if sentences else ""
