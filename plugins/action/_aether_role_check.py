@@ -104,7 +104,7 @@ class ActionModule(ActionBase):
             yield with_code(f"No changes were made. {sentence}", "bad_keyword")
         yield from self._out_of_scope(scope)
         yield from self._missing()
-        yield from translation.translate_names()
+        translation.correct_forms()
         yield from self._unknown_group(translation)
         translation.translate_values(self._variables.host, names)
         translation.translate_instance(self._variables.host)
