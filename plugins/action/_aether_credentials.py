@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
+from ..module_utils.api.connection import CONNECTION_SPEC, environment_name
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.host.inspection import OPTIONS
 from ..plugin_utils.ansible_compat.connections import use_pipelining
@@ -80,5 +80,5 @@ class ActionModule(ActionBase):
 
 
 def _from_environment() -> Data:
-    values = {option: os.environ.get(environment_names(option)[0]) for option in CONNECTION_SPEC}
+    values = {option: os.environ.get(environment_name(option)) for option in CONNECTION_SPEC}
     return {option: value for option, value in values.items() if value}
