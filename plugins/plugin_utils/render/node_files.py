@@ -11,7 +11,7 @@ a value that cannot be used at all.
 from __future__ import annotations
 
 from base64 import b64decode, b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -44,8 +44,14 @@ class NodeFiles:
     ``kind``: what its generation says about it.
     """
 
-    def __init__(self, variables: Variables, step: MemberStep = NO_STEP):
+    def __init__(
+        self,
+        variables: Variables,
+        step: MemberStep = NO_STEP,
+        running_settings: Collection[str] = (),
+    ):
         self.variables, self.step = variables, step
+        self.running_settings = running_settings
         self.kind = NODES[api_of("", step.api or self["api"])]
         self.node_id = step.node_id or step.node
         # The product takes no other numbers in its file.

@@ -57,7 +57,8 @@ def wanted_node(
         group=seen["default_group"],
         repositories=tuple(seen["repositories"]),
     )
-    node = NodeFiles(variables, step)
+    toml = f"{value_of('aether_config_dir', variables)}/aether.toml"
+    node = NodeFiles(variables, step, seen.get("setting_digests", {}).get(toml, ()))
     line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
     files = [file for file in node.files_from_variables() if not file.get("directory")]
     renewed = {}

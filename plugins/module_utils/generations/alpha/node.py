@@ -27,6 +27,8 @@ from ...host.config.startup import Facts
 from .startup import check_start
 
 JAVA_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+# After Aether's own 5 s, a member sends a forwarded request again (docs/product.md 6).
+FORWARD_TIMEOUT = "app-http.forward_timeout"
 CERTIFICATES = """\
 [tls]
 ca_path = "{0}/ca.pem"
@@ -46,6 +48,12 @@ class Node:
     GUARDED_PATH = ""
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
+        """A running node without the default timeout gets it at its next restart: no drift."""
+        given = dict(values(setup.wanted))
+        is_given = FORWARD_TIMEOUT in given or f"{FORWARD_TIMEOUT}_ms" in given
+        runs_without = setup.running_settings and FORWARD_TIMEOUT not in setup.running_settings
+        if not (is_given or runs_without):
+            own = {**own, FORWARD_TIMEOUT: "20s"}
         return configure(own, setup.wanted, setup["app_access"], setup.has_keys)
 
     def environment(self, setup: Setup, configured: Tree) -> Tree:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from ...basics.findings import Finding
@@ -22,11 +22,14 @@ class Setup(Protocol):
     """What the inventory says about one node (plugin_utils/render/node_files.py).
 
     ``wanted``: its ``aether_config``. ``nodes``: the value of ``cluster.nodes``.
+    ``running_settings``: the names in the ``aether.toml`` of a node that is compared with the
+    inventory. Empty for a node that starts.
     """
 
     wanted: Tree
     has_keys: bool
     nodes: int
+    running_settings: Collection[str]
 
     def __getitem__(self, name: str) -> Any:
         """The variable ``aether_NAME``."""

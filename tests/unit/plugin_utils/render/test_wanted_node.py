@@ -188,6 +188,32 @@ def test_each_variable_is_drift_or_an_exception(monkeypatch, api):
         assert member.files(changes[name]) == member.files({}), name
 
 
+@pytest.mark.parametrize(
+    ("api", "given", "written"),
+    [
+        ("v1", {}, ['forward_timeout = "20s"']),
+        ("v1", {"forward_timeout": "3s"}, ['forward_timeout = "3s"']),
+        ("v1", {"forward_timeout_ms": 3000}, ["forward_timeout_ms = 3000"]),
+        ("rc4", {}, []),
+    ],
+)
+def test_the_forward_timeout_is_20_s_unless_it_is_given(monkeypatch, api, given, written):
+    member = Member(monkeypatch, {**BEFORE, "aether_config": {"app-http": given}}, api)
+    lines = member.texts["/etc/aether/aether.toml"].splitlines()
+    assert [line for line in lines if "forward_timeout" in line] == written
+    assert member.drift() == ""
+
+
+def test_a_node_of_0_14_gets_the_forward_timeout_only_with_its_next_restart(member):
+    toml = "/etc/aether/aether.toml"
+    restarted = member.texts[toml]
+    member.texts[toml] = restarted.replace('forward_timeout = "20s"\n', "")
+    assert member.drift() == ""
+    assert member.drift(aether_config={"app-http": {"forward_timeout": "20s"}})
+    member.texts[toml] = restarted.replace('"20s"', '"5s"')
+    assert "changes app-http.forward_timeout" in member.drift()
+
+
 def test_a_new_jar_under_the_same_name_is_drift(member, tmp_path):
     jar = str(tmp_path / "aether-node.jar")
     node_jar(Path(jar), main="First")
