@@ -30,6 +30,10 @@ options:
     type: list
     elements: str
     default: []
+  has_shrunk:
+    description: Members have left. A count above the others falls, but not below its blueprint's.
+    type: bool
+    default: false
   most_instances:
     description:
       - With O(leaving), lower each slice to this count at most, until the drains are over.

@@ -111,10 +111,13 @@ options:
     description:
       - Codes of refusals that become warnings, as for M(pragmatica.aether.aether_deploy).
       - This module predicts only V(no_routes) and V(scheduled_task), from the JARs that the cluster has.
+      - V(only_instance) lets a slice with one instance run twice for a while, if that keeps its routes while other
+        instances unload. O(allow_lost_routes) allows that, too. It was added in version 0.15.0.
     type: list
     elements: str
     choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
               no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
+              lost_messages, no_check_path, only_instance, small_heap,
               scheduled_task, values, baseline]
     default: []
     version_added: 0.8.0

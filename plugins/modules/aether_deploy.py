@@ -135,6 +135,10 @@ options:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
         the application, and may be wrong for your build of Aether.
       - V(no_routes) and V(scheduled_task) were added in version 0.8.0.
+      - V(no_check_path) replaces a running slice that has routes without O(check_path).
+        V(lost_messages) replaces a running subscriber. V(small_heap) deploys although the metrics
+        will fill the heap. A rollback needs none of these. They were added in version 0.15.0.
+      - V(only_instance) is only for M(pragmatica.aether.aether_blueprint).
       - V(open_route) has no effect since version 0.15.0.
       - V(baseline) states that the table C(aether_schema_history) has a row for each migration
         that a baseline has marked as done. It was added in version 0.15.0.
@@ -143,6 +147,7 @@ options:
     elements: str
     choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
               no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
+              lost_messages, no_check_path, only_instance, small_heap,
               scheduled_task, values, baseline]
     default: []
 attributes:

@@ -42,7 +42,11 @@ ASSIGNMENT = re.compile(
 # Tells a minAvailable of the collection from the user's. As a comment, it goes wherever the file
 # goes: into the cluster's note, a rollback and a saved state.
 DEFAULT_NOTE = "# pragmatica.aether has set minAvailable. Its default was "
-NOTED_DEFAULT = re.compile(rf"{re.escape(DEFAULT_NOTE)}([1-9]\d{{0,5}})\n")
+# Keeps the user's count, while the file has another one.
+COUNT_NOTE = "# pragmatica.aether has set instances. The file had "
+NOTED = {
+    note: re.compile(rf"{re.escape(note)}([1-9]\d{{0,5}})\n") for note in (DEFAULT_NOTE, COUNT_NOTE)
+}
 # Versions up to 0.11 wrote these lines with a new count, whoever had chosen the minimum.
 UNNOTED = re.compile(r"[^\n]*\nminAvailable = (\d{1,6})\ninstances = (\d{1,6})\n")
 MAVENS_MINIMUM = 2  # Aether's Maven plugin writes three instances
@@ -92,18 +96,34 @@ def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) 
     return "".join(changed)
 
 
-def with_noted_defaults(text: str, defaults: Mapping[str, int]) -> str:
-    """Note for these slices that the user has written no minAvailable, and what its default was."""
+def with_notes(text: str, note: str, numbers: Mapping[str, int]) -> str:
+    """Give these slices one of the comments in NOTED, with their number. 0 removes it."""
     changed = []
     for table, values in _tables(text):
         artifact = values["slices"][0]["artifact"] if _is_slice(table, values) else ""
-        if artifact in defaults:
+        if artifact in numbers:
             header, *body = _statements(table)
-            changed += [header.rstrip("\n"), f"\n{DEFAULT_NOTE}{defaults[artifact]}\n"]
-            changed += filterfalse(NOTED_DEFAULT.match, body)
+            comment = f"{note}{numbers[artifact]}\n" if numbers[artifact] else ""
+            changed += [header.rstrip("\n"), f"\n{comment}"]
+            changed += filterfalse(NOTED[note].match, body)
         else:
             changed.append(table)
     return "".join(changed)
+
+
+def noted_counts(text: str) -> dict[str, int]:
+    """Read the user's counts that the collection has replaced. 0 for any other slice."""
+    counts = {}
+    for table, values in _tables(text) if COUNT_NOTE in text else ():
+        if _is_slice(table, values):
+            counts[str(values["slices"][0].get("artifact"))] = _noted_number(table, COUNT_NOTE)
+    return counts
+
+
+def _noted_number(table: str, note: str) -> int:
+    """Read the number in a table's comment. 0 without that comment."""
+    comments = filter(None, map(NOTED[note].match, _statements(table)))
+    return next((int(comment[1]) for comment in comments), 0)
 
 
 def noted_defaults(text: str) -> dict[str, int]:
@@ -113,8 +133,8 @@ def noted_defaults(text: str) -> dict[str, int]:
         if not _is_slice(table, values):
             continue
         artifact = str(values["slices"][0].get("artifact"))
-        if noted := next(filter(None, map(NOTED_DEFAULT.match, _statements(table))), None):
-            defaults[artifact] = int(noted[1])
+        if noted := _noted_number(table, DEFAULT_NOTE):
+            defaults[artifact] = noted
         elif unnoted := UNNOTED.match(table):
             minimum, count = map(int, unnoted.groups())
             if minimum in (MAVENS_MINIMUM, (count + 1) // 2):

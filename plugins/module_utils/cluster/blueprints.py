@@ -14,10 +14,12 @@ from ..basics.limits import BLUEPRINT_SIZE, INSTANCES, SLICES
 from ..basics.names import as_node_writes, base, is_artifact
 from ..basics.text_files import plain, toml
 from .blueprint_text import (
+    COUNT_NOTE,
     DEFAULT_NOTE,
     normalized,
+    noted_counts,
     noted_defaults,
-    with_noted_defaults,
+    with_notes,
     with_numbers,
 )
 
@@ -39,10 +41,16 @@ class Slice:
     minimum: int
     maximum: int = field(default=0, compare=False)  # 0 for none; only its file shows it
     default_minimum: int = field(default=0, compare=False)  # 0 if the user has written one
+    written_instances: int = field(default=0, compare=False)  # the user's, if they were replaced
+
+    @property
+    def own_instances(self) -> int:
+        """The count in the user's file, whatever has been scaled since."""
+        return self.written_instances or self.instances
 
     @property
     def own_minimum(self) -> int:
-        """The minimum without what aether_slice_instances has added. Only this one refuses."""
+        """The minimum without what the collection has added. Only this one refuses."""
         return min(self.minimum, self.default_minimum or self.minimum)
 
     @property
@@ -52,9 +60,10 @@ class Slice:
 
     def with_count(self, count: int, minimum: int = 0) -> Slice:
         """Return it with other numbers. A minimum that the user has written stays."""
+        scaled = replace(self, instances=count, written_instances=self.own_instances)
         if not self.default_minimum:
-            return replace(self, instances=count)
-        return replace(self, instances=count, minimum=min(count, minimum or self.minimum))
+            return scaled
+        return replace(scaled, minimum=min(count, minimum or self.minimum))
 
 
 @dataclass(frozen=True)
@@ -98,7 +107,7 @@ class Floor:
 
     instances: int = 1
     minimum: int = 1
-    holds_counts: bool = True  # whether a count of the inventory is also the minimum
+    holds_counts: bool = True  # whether a count is also the minimum
 
     def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[str]:
         if instances < self.instances:
@@ -108,6 +117,11 @@ class Floor:
             text = "%s has minAvailable = %d, and Aether from 1.0.0-rc4 on needs %d or more."
             return [text % (artifact, minimum, self.minimum)]
         return []
+
+
+def default_minimum_of(instances: int) -> int:
+    """Return the minimum that Aether gives a slice without minAvailable."""
+    return (instances + 1) // 2
 
 
 def coordinate_findings(text: Any, where: str) -> list[str]:
@@ -151,6 +165,8 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
     if isinstance(security, dict) and security.get("overrides"):
         remarks.append(OVERRIDES)
     slices, findings = _read(document.get("id"), entries, noted_defaults(text))
+    written = noted_counts(text)
+    slices = tuple(replace(s, written_instances=written.get(s.artifact, 0)) for s in slices)
     scales = any(key in entry for entry in entries for key in SCALING_KEYS)
     more = bool(unknown or scales or set(document) - {"id", "version", "slices"})
     blueprint = None if findings else Blueprint(document["id"], slices, text, more)
@@ -187,7 +203,7 @@ def _read(
         found += coordinate_findings(artifact, where + "artifact")
         wrong = count_findings(count, where + "instances")
         if not wrong:
-            least = (count + 1) // 2 if least is None else least
+            least = default_minimum_of(count) if least is None else least
             wrong = count_findings(least, where + "minAvailable", count)
         found += wrong
         most = entry.get("maxInstances")
@@ -234,13 +250,19 @@ def with_counts(
     defaults = {entry.artifact: entry.default_minimum for entry in changed if entry.default_minimum}
     text = with_numbers(blueprint.text, "minAvailable", lambda s: least.get(s["artifact"]))
     text = with_numbers(text, "instances", lambda s: counts.get(s["artifact"]))
-    return from_toml(with_noted_defaults(text, defaults))[0] or blueprint
+    text = with_notes(text, DEFAULT_NOTE, defaults)
+    written = {
+        s.artifact: s.own_instances if s.own_instances != s.instances else 0 for s in changed
+    }
+    return from_toml(with_notes(text, COUNT_NOTE, written))[0] or blueprint
 
 
 def to_toml(blueprint: Blueprint) -> str:
     lines = ['id = "%s"' % blueprint.id]
     for entry in blueprint.slices:
         lines += ["", "[[slices]]"]
+        if entry.own_instances != entry.instances:
+            lines.append(f"{COUNT_NOTE}{entry.own_instances}")
         if entry.default_minimum:
             lines.append(f"{DEFAULT_NOTE}{entry.default_minimum}")
         lines.append(f'artifact = "{entry.artifact}"')

@@ -169,14 +169,12 @@ def describe_changes(before: Mapping[str, int], after: Mapping[str, int]) -> str
     return "; ".join(f"{some(names)} {change}" for change, names in names_by_change.items())
 
 
-def unheld_subscribers(
-    rule: CountRule, slices: Sequence[Slice], subscribers: Collection[str]
-) -> list[str]:
+def unheld_subscribers(slices: Sequence[Slice], subscribers: Collection[str]) -> list[str]:
     """Warn where the user's minAvailable lets the autoscaler undo the count of a subscriber."""
     names = [
         short(entry.artifact)
         for entry in slices
-        if entry.artifact in subscribers and rule.amount_for(entry.artifact)
+        if entry.artifact in subscribers
         if entry.minimum < entry.instances and not entry.default_minimum
     ]
     if not names:

@@ -120,6 +120,12 @@ def changed_by_autoscaler(events: Iterable[Event]) -> set[str]:
     return {event.artifact for event in events if event.kind in AUTOSCALED}
 
 
+def started_before(events: Iterable[Event], earlier: str, later: str) -> bool:
+    """Tell whether an instance of ``later`` has begun since the first one of ``earlier``."""
+    begun = [event.artifact for event in _in_order(events) if event.kind == BEGUN]
+    return earlier in begun and later in begun[begun.index(earlier) :]
+
+
 def lasting_failures(events: Iterable[Event]) -> list[Event]:
     """For each slice that the product does not try to start again, the last failure."""
     return [e for e in not_started(events).values() if not e.is_retried]

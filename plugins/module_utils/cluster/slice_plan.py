@@ -49,7 +49,8 @@ class Policy:
     accepts_minimum: bool = False
     # Also store a file that has nothing but slices, so a saved state knows that nothing is missing.
     keep_file: bool = False
-    ruled: frozenset[str] = frozenset()  # slices whose count the inventory gives, and wants held
+    ruled: frozenset[str] = frozenset()  # slices whose minimum only the file explains
+    keeps_single: bool = False  # no move may run a slice with one instance twice
     cli: str = "aether-cli"
 
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which running blueprint does a new one replace, and which slices run in a former version?
+"""Which running blueprint does a new one replace, and which slices run in another version?
 
 A new version of a blueprint usually has a new id, such as org.example:shop:1.1.0. But to the
 product each id is another blueprint, and it never gives the slices of one to another
@@ -61,17 +61,14 @@ def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[
     }
 
 
-def former_versions(documents: Sequence[Document], running: Iterable[str]) -> dict[str, str]:
-    """Slices that run in place of a later version in a blueprint -> that version.
-
-    The other way round is no fault: the product's own rollouts do not change the blueprint.
-    """
+def other_versions(documents: Sequence[Document], running: Iterable[str]) -> dict[str, str]:
+    """Slices that run in place of another version in a blueprint -> that version."""
     named = {artifact for document in documents for artifact in document.slices}
     return {
         other: wanted
         for other in set(running) - named
         for wanted in named
-        if base(other) == base(wanted) and version_of(other) < version_of(wanted)
+        if base(other) == base(wanted)
     }
 
 

@@ -136,6 +136,9 @@ class Slices(Protocol):
     def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
         """Find those of these counts below which the autoscaler may still go."""
 
+    def doubled_by(self, counts: Mapping[str, int]) -> set[str]:
+        """Find the slices with one instance that need a second one on the way to these counts."""
+
     def make_room(self, room: Room) -> set[str]:
         """Lower counts for all drains of a removal. Returns the leaving members that it drained."""
 

@@ -52,7 +52,7 @@ def with_saved_counts(
             continue
         changed = {part.artifact for part in set(now.slices) ^ set(before.slices)}
         note = note_of(before.id)
-        is_same_file = _sections(overrides.get(note)) == _sections(saved.overrides.get(note))
+        is_same_file = sections_of(overrides.get(note)) == sections_of(saved.overrides.get(note))
         # A blueprint and its kept file must have the same numbers, so both go back or neither.
         if changed <= temporary and is_same_file:
             blueprints[before.id] = before
@@ -62,7 +62,7 @@ def with_saved_counts(
     return replace(shown, blueprints=tuple(blueprints.values()), counts=counts, overrides=overrides)
 
 
-def _sections(note: str | None) -> Data:
+def sections_of(note: str | None) -> Data:
     """Return a kept file without its numbers. Empty if it has nothing but slices."""
     file = from_note(note)
     if not (file and file.more):

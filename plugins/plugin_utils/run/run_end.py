@@ -47,7 +47,9 @@ class RunEnd:
     ends_drains: bool
     restores_counts_first: bool  # before the cluster is complete
     may_restart: bool  # else a member that only a restart helps fails the run
-    slice_instances: object  # the counts to set; None if the run sets none
+    sets_counts: bool  # and makes them minimums
+    slice_instances: object  # None without aether_slice_instances
+    has_shrunk: bool
     keeper_port: int  # 0: no keeper is asked
 
     # Once the quorum is checked
@@ -101,7 +103,9 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         ends_drains=ends_drains,
         restores_counts_first=ends_drains and is_graceful,
         may_restart=run.is_planned and not HostResults(variables).is_last_restart,
-        slice_instances=counts_to_set(run, is_dry_run),
+        sets_counts=sets_counts(run, is_dry_run),
+        slice_instances=run.plan.slice_instances,
+        has_shrunk=run.plan.change == "remove",
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
         stuck=stuck,
         graceful_restarts=stuck[:1] if restarts_gracefully else [],
@@ -149,10 +153,11 @@ def members_at_end(run: RunState) -> list[str]:
     return list(run.steps_left["members"] if run.steps_left else run.plan.members)
 
 
-def counts_to_set(run: RunState, is_dry_run: bool) -> object:
-    """Return aether_slice_instances once all steps are done: their drains need the room."""
+def sets_counts(run: RunState, is_dry_run: bool) -> bool:
+    """Tell whether counts are due. Not before all steps are done: their drains need the room."""
+    has_counts = run.plan.slice_instances or run.plan.counts_first or run.plan.counts_last
     has_steps_left = run.steps_left or (is_dry_run and run.plan.steps)
-    return None if has_steps_left or run.has_ended else run.plan.slice_instances
+    return bool(has_counts) and not (has_steps_left or run.has_ended)
 
 
 def scaled_slices(run: RunState) -> list[str]:

@@ -38,14 +38,15 @@
   register: aether__drains_ended
   when: aether__run_end.ends_drains
 
-- name: Raise the instance counts to aether_slice_instances
+- name: Set the instance counts and their minimums
   pragmatica.aether._aether_counts:
     slice_instances: "{{ aether__run_end.slice_instances }}"
+    has_shrunk: "{{ aether__run_end.has_shrunk }}"
     members: "{{ aether__run_end.members }}"
     retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
   register: aether__counts
-  when: aether__run_end.slice_instances is truthy
+  when: aether__run_end.sets_counts
 
 - name: Look at the members and the slices
   ansible.builtin.import_tasks: read_status.yml

@@ -28,9 +28,9 @@ roles/aether_verify/tasks/main.yml:
   End the drains of this change:
     runs: {aether__run_end.ends_drains: true}
     skips: {aether__run_end.ends_drains: false}
-  Raise the instance counts to aether_slice_instances:
-    runs: {aether__run_end.slice_instances: 3}
-    skips: {aether__run_end.slice_instances: '{{ none }}'}
+  Set the instance counts and their minimums:
+    runs: {aether__run_end.sets_counts: true}
+    skips: {aether__run_end.sets_counts: false}
   Repair the routes after a change:
     runs: {aether__run_end.repairs_routes: true}
     skips: {aether__run_end.repairs_routes: false}

@@ -46,7 +46,8 @@ def fill(cluster, seed: int) -> str:
     string = json.dumps("".join(PIECES), ensure_ascii=False).replace("\x7f", "\\u007f")
     text = (
         f'# \t{KEY} \U0001f469\u200d\U0001f4bb {{{{ 7 * 7 }}}}\nid = "{SHOP}"\n'
-        f'[[slices]]\nartifact = "{CART}"\ninstances = 2\n[notes]\ntext = {string}\n'
+        f'[[slices]]\nartifact = "{CART}"\ninstances = 2\nminAvailable = 1\n'
+        f"[notes]\ntext = {string}\n"
     )
     assert cluster.request("POST", "n1", "/api/blueprint", text)[0] == 200
     cluster.post("n1", "/api/config", {"key": note_of(SHOP), "value": as_note(text)})

@@ -14,8 +14,13 @@ from simnode.settings import node_info
 from support.clusters.operation_rules import run_by_the_rules
 
 
-def parameters(task, /, **given):
-    """The operation's parameters with their defaults, as the argument spec says."""
+def parameters(task, /, consents=True, **given):
+    """The operation's parameters with their defaults, as the argument spec says.
+
+    ``consents``: a deployment needs no check path, and may lose messages.
+    """
+    if consents and "auto_revert" in task.ARGUMENT_SPEC:
+        given["allow"] = [*given.get("allow", ()), "no_check_path", "lost_messages"]
     spec = dict(CONNECTION_SPEC, **task.ARGUMENT_SPEC)
     unknown = set(given) - set(spec)
     assert not unknown, unknown

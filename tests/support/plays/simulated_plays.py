@@ -238,6 +238,8 @@ class April(Plays):
         if saves:
             self.restore_state()
         self._verify()
+        if (plan["counts_first"] or plan["counts_last"]) and not self.counts:
+            self.task(counts, has_shrunk=change == "remove")
 
     def step(self, step, **options):
         def service(_module, arguments):

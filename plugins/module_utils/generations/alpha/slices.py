@@ -49,6 +49,9 @@ class Slices(PlainSlices):
     def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
         return unheld_counts(self.session, counts)
 
+    def doubled_by(self, counts: Mapping[str, int]) -> set[str]:
+        return owner_of(self.session).doubled_by(counts)
+
     def make_room(self, room: Room) -> set[str]:
         return make_room_for_removal(self.session, room)
 

@@ -25,8 +25,10 @@ from .count_plan import count_members, plan_counts, rule_of, with_ruled_counts
 from .counts import apply_exactly
 from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
+from .own_counts import doubtful_subscribers
 from .planning import (
     as_successor,
+    doubling_refusals,
     first_look,
     plan_blueprint,
     plan_deletion,
@@ -146,21 +148,22 @@ def change_slices(
 
 
 def hold_count(params: Options, session: Session) -> list[str]:
-    """Let the minimum of a scaled slice rise to its count in the inventory. Returns remarks."""
+    """Let the minimum of a scaled slice rise to its count. Returns remarks."""
     artifact = params["artifact"]
-    counts = plan_counts(session, rule_of(params), count_members(session.last)).ruled.counts
-    if artifact not in counts:
+    counts = plan_counts(session, rule_of(params), count_members(session.last)).counts
+    if artifact not in counts and artifact not in doubtful_subscribers(session):
         return []
-    count = min(counts[artifact], params["instances"])
-    remarks, warnings = session.slices.hold_counts({artifact: count})
+    remarks, warnings = session.slices.hold_counts({artifact: params["instances"]})
     return [*remarks, *warnings]
 
 
 def policy_of(params: Options) -> Policy:
+    may_double = "only_instance" in params["allow"] or params["allow_lost_routes"]
     return Policy(
         allowed=frozenset(code for code, option in ALLOWABLE.items() if params[option]),
         timeout=params["timeout"],
         stable_for=params["stable_for"],
+        keeps_single=params["state"] == "present" and not may_double,
         cli=params["cli"],
     )
 
@@ -168,18 +171,21 @@ def policy_of(params: Options) -> Policy:
 def plan_change(params: Options, session: Session, blueprint: Blueprint | None) -> SlicePlan:
     policy = policy_of(params)
     if params["artifact"]:
-        return plan_scaling(session, params["artifact"], params["instances"], policy)
+        plan = plan_scaling(session, params["artifact"], params["instances"], policy)
+        if plan.refusals or not plan.changes:
+            return plan
+        return replace(plan, refusals=doubling_refusals(session, plan.counts, policy))
     if blueprint is None or params["state"] == "absent":
         return plan_deletion(session, blueprint.id if blueprint else params["id"], policy)
     documents = read_documents(session)
-    of_counts: list[str] = []
-    if rule := rule_of(params):
-        blueprint, policy, of_counts = with_ruled_counts(session, rule, blueprint, policy)
+    rule = rule_of(params)
+    blueprint, policy, of_counts = with_ruled_counts(session, rule, blueprint, policy)
     plan = plan_blueprint(session, blueprint, policy, documents)
     if any(refusal.code == "owned" for refusal in plan.refusals):  # perhaps by an earlier version
         _running, successor = as_successor(session, blueprint, documents)
         plan = plan_blueprint(session, successor, policy, documents)
-    plan = replace(plan, remarks=(*plan.remarks, *of_counts))
+    if rule:  # else lower counts are just what the task asks for
+        plan = replace(plan, remarks=(*plan.remarks, *of_counts))
     if plan.refusals or not plan.applies:
         return plan
     return with_predictions(session, plan, params["allow"])
@@ -189,10 +195,12 @@ def with_predictions(session: Session, plan: SlicePlan, allowed: list[str]) -> S
     """Add what the JARs say about slices that start or go."""
     seen = session.last.layout
     starting = [a for a, count in plan.wanted.items() if count and not seen.active(a)]
+    doubling = doubling_refusals(session, plan.counts, plan.policy)
     if not (starting or plan.gone):  # only counts change, so no JAR is fetched
-        return plan
+        return replace(plan, refusals=doubling)
     jars = Jars(session, session.last)
     findings, remarks = predict(plan, jars, read_manifests(jars, starting))
+    findings += [replace(finding, option=None) for finding in doubling]  # one option for all codes
     refusals, warnings = refusals_and_warnings(findings, allowed)
     if not refusals and set(starting).difference(seen.targets):
         refusals = unlisted_members(session)

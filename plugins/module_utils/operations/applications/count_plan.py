@@ -2,11 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compares aether_slice_instances with the cluster, or with a blueprint. Nothing here writes."""
+"""Compares the wanted counts with the cluster, or with a blueprint. Nothing here writes."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from ...basics.errors import Data, Options
@@ -22,10 +22,9 @@ from ...cluster.count_rule import (
 from ...cluster.extra_instances import wanted_counts
 from ...cluster.look import Look
 from ...cluster.slice_plan import Policy
-from ...saving.blueprint_files import as_written
 from ..session import Session
-from ..via_leader import ask, bad_input, refused
-from .released import read_documents
+from ..via_leader import bad_input, refused
+from .own_counts import counts_to_hold, declared_slices, doubtful_subscribers, fitted_counts
 
 RULE_SPEC: Data = {"slice_instances": {"type": "raw"}}
 NO_BLUEPRINTS = f"{VARIABLE} has no effect: the API of these members shows no blueprints."
@@ -33,19 +32,24 @@ NO_BLUEPRINTS = f"{VARIABLE} has no effect: the API of these members shows no bl
 
 @dataclass(frozen=True)
 class CountPlan:
-    """What the rule asks of the slices that run."""
+    """What the rule and the blueprints ask of the slices that run."""
 
     ruled: RuledCounts = field(default_factory=RuledCounts)
     running: Mapping[str, int] = field(default_factory=dict)  # without extra instances
+    own: Mapping[str, int] = field(default_factory=dict)  # of other slices; see own_counts.py
+
+    @property
+    def counts(self) -> dict[str, int]:
+        return {**self.own, **self.ruled.counts}
 
     def to_raise(self, room: int) -> dict[str, int]:
         """Return the higher counts, as far as ``room`` members can run them."""
-        possible = {artifact: min(count, room) for artifact, count in self.ruled.counts.items()}
+        possible = {artifact: min(count, room) for artifact, count in self.counts.items()}
         return {a: count for a, count in possible.items() if count > self.running[a]}
 
     def to_lower(self, above: int = 0) -> dict[str, int]:
         """Return the lower counts, of the slices that have more instances than ``above``."""
-        counts = self.ruled.counts
+        counts = self.counts
         return {a: count for a, count in counts.items() if self.running[a] > max(count, above)}
 
 
@@ -64,15 +68,26 @@ def count_members(look: Look) -> int:
     return len(listed.difference(look.retired) or look.ids)
 
 
-def plan_counts(session: Session, rule: CountRule, members: int) -> CountPlan:
-    """Compare the rule for so many members with the last look."""
-    if not (rule and session.last.reliable):
+def plan_counts(
+    session: Session, rule: CountRule, members: int, shrinks: bool = False
+) -> CountPlan:
+    """Compare the counts for so many members with the last look. ``shrinks``: in a removal."""
+    look = session.last
+    floor = session.dialect.FLOOR
+    has_own_counts = look.layout.targets and (shrinks or floor.holds_counts)
+    if not (look.reliable and (rule or has_own_counts)):
         return CountPlan()
     if not session.dialect.CAN_APPLY:
-        return CountPlan(RuledCounts(warnings=[NO_BLUEPRINTS]))
+        return CountPlan(RuledCounts(warnings=[NO_BLUEPRINTS] if rule else []))
     running = _running_counts(session)
-    slices = [_with_own_minimum(session, entry, rule, members) for entry in _deployed(session)]
-    return CountPlan(counts_for(rule, slices, members, session.dialect.FLOOR, running), running)
+    declared = declared_slices(session)
+    slices = [_with_own_minimum(session, s, rule, members) for s in _deployed(look, declared)]
+    ruled = counts_for(rule, slices, members, floor, running)
+    others = {a: entry for a, entry in declared.items() if a not in ruled.counts}
+    own = counts_to_hold(session, others, running)
+    if shrinks:
+        own.update(fitted_counts(others, running, members))
+    return CountPlan(ruled, running, own)
 
 
 def plan_given_counts(session: Session, counts: Mapping[str, int]) -> CountPlan:
@@ -85,9 +100,9 @@ def plan_given_counts(session: Session, counts: Mapping[str, int]) -> CountPlan:
 def with_ruled_counts(
     session: Session, rule: CountRule, blueprint: Blueprint, policy: Policy
 ) -> tuple[Blueprint, Policy, list[str]]:
-    """Give a blueprint the rule's counts. Returns it with the policy for it, and remarks.
+    """Give a blueprint the rule's counts, and make each count its minimum where that is needed.
 
-    Raises AetherError: ``refused``, ``bad_input``.
+    Returns it with the policy for it, and remarks. Raises AetherError: ``refused``, ``bad_input``.
     """
     look = session.last
     running = _running_counts(session)
@@ -103,10 +118,14 @@ def with_ruled_counts(
         *(f"Warning: {sentence}" for sentence in ruled.warnings),
         *lowering_warnings(running, blueprint.slices, ruled.counts),
     ]
-    minimums = ruled.counts if session.dialect.FLOOR.holds_counts else {}
-    if minimums:  # only the file tells these from the user's
-        policy = replace(policy, keep_file=True, ruled=frozenset(minimums))
-    return _rewritten(blueprint, ruled.counts, minimums), policy, remarks
+    if not session.dialect.FLOOR.holds_counts:
+        return _rewritten(blueprint, ruled.counts, {}), policy, remarks
+    unheld = [s for s in blueprint.slices if s.default_minimum and s.minimum < s.instances]
+    counts = {**{entry.artifact: entry.instances for entry in unheld}, **ruled.counts}
+    # Only the file tells these minimums from the user's.
+    needs_file = frozenset({*ruled.counts, *doubtful_subscribers(session)})
+    policy = replace(policy, keep_file=True, ruled=needs_file)
+    return _rewritten(blueprint, counts, counts), policy, remarks
 
 
 def _rewritten(
@@ -134,27 +153,13 @@ def _running_counts(session: Session) -> dict[str, int]:
     return {**session.last.layout.targets, **wanted_counts(session.slices.extra_instances())}
 
 
-def _deployed(session: Session) -> list[Slice]:
+def _deployed(look: Look, declared: Mapping[str, Slice]) -> list[Slice]:
     """List the slices that can be scaled, with the numbers of their blueprints."""
-    layout = session.last.layout
-    by_artifact = {entry.artifact: entry for entry in _declared(session)}
     return [
-        replace(by_artifact[artifact], minimum=layout.minimums.get(artifact, 0))
-        for artifact in sorted(by_artifact)
-        if layout.targets.get(artifact)
+        replace(declared[artifact], minimum=look.layout.minimums.get(artifact, 0))
+        for artifact in sorted(declared)
+        if look.layout.targets.get(artifact)
     ]
-
-
-def _declared(session: Session) -> Iterator[Slice]:
-    """Called slices come first, because another blueprint may list them with more instances."""
-    documents = read_documents(session)
-    overrides = ask(session, session.dialect.overrides)
-    for document in documents:
-        yield from (Slice(artifact, 1, 1) for artifact in document.dependencies)
-    for document in documents:
-        in_file = as_written(overrides, document.id)
-        for artifact, count in document.slices.items():
-            yield in_file.get(artifact, Slice(artifact, count, 0))
 
 
 def _with_own_minimum(session: Session, entry: Slice, rule: CountRule, members: int) -> Slice:

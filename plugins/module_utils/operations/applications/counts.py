@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Module _aether_counts: brings the slices that run to the counts of aether_slice_instances."""
+"""Module _aether_counts: brings the slices that run to their counts, and holds these."""
 
 from __future__ import annotations
 
@@ -25,12 +25,13 @@ from ..session import Session, common_result
 from ..via_leader import failing_with
 from .count_plan import RULE_SPEC, CountPlan, count_members, plan_counts, plan_given_counts, rule_of
 from .messages import refused
-from .planning import layout_of, plan_scaling
+from .planning import doubling_refusals, layout_of, plan_scaling
 from .rollback import carry_out_or_roll_back
 
 ARGUMENT_SPEC = {
     **RULE_SPEC,
     **options(leaving=[], most_instances=0, allow_lost_routes=False, command="ansible-playbook"),
+    **options(has_shrunk=False),
     "counts": {"type": "dict", "default": {}},
 }
 # As at the end of any change of members, an instance that the product withholds is only reported.
@@ -47,7 +48,10 @@ def run(params: Options, session: Session) -> Data:
     leaving = params["leaving"]
     members = len(set(look.ids).difference(leaving))
     given = {artifact: int(count) for artifact, count in params["counts"].items()}
-    plan = plan_given_counts(session, given) if given else plan_counts(session, rule, members)
+    if given:
+        plan = plan_given_counts(session, given)
+    else:
+        plan = plan_counts(session, rule, members, shrinks=bool(leaving) or params["has_shrunk"])
     if params["most_instances"] and not unsafe_to_write(look):
         return _make_room(params, session, plan)
     scaling = _Scaling(session, plan, AFTER_CHANGE)
@@ -58,7 +62,7 @@ def run(params: Options, session: Session) -> Data:
         if not leaving:
             scaling.lower_where_easy(plan.to_lower(above=members), [])
             scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
-            scaling.hold(plan.ruled.counts)
+            scaling.hold(plan.counts)
             scaling.require_all()
         elif not unsafe_to_write(look):  # else the end of the change lowers them
             scaling.lower_where_easy(plan.to_lower(), leaving)
@@ -107,12 +111,14 @@ def apply_exactly(
     higher_counts = {a: count for a, count in plan.to_raise(room).items() if a not in lower_counts}
     with failing_with(scaling.result):
         scaling.planned({**lower_counts, **higher_counts})
+        if refusals := doubling_refusals(session, lower_counts, policy):
+            raise refused(refusals)
         # In turns: a slice that stayed on every member would block the drains that others need.
         scaling.lower_where_easy(lower_counts, [])
         for artifact, count in lower_counts.items():
             scaling.lower(artifact, count)
         scaling.raise_each(higher_counts)
-        scaling.hold(plan.ruled.counts)
+        scaling.hold(plan.counts)
         scaling.require_all()
     return {**scaling.result(), "warnings": [*plan.ruled.warnings, *scaling.warnings]}
 
@@ -130,7 +136,7 @@ class _Scaling:
         self._session = session
         self._policy = policy
         self._rolls_back = rolls_back
-        self._before = {a: session.last.layout.targets[a] for a in plan.ruled.counts}
+        self._before = {a: session.last.layout.targets[a] for a in plan.counts}
         self._requested: dict[str, int] = {}
         self._rollouts: list[Rollout] = []
         self._failures: dict[str, AetherError] = {}

@@ -34,6 +34,7 @@ from .messages import refused
 from .planning import as_successor, first_look, plan_blueprint
 from .predictions import predict, refusals_and_warnings
 from .released import read_documents
+from .safeguards import with_safeguards
 from .sent_migrations import read_sent
 
 
@@ -106,7 +107,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         *session.slice_rules.unmet_needs(needs, jars),
         *_unfinished_migrations(schemas, plan.id, migrations),
         *earlier_baselines(files if migrations else (), schemas, sent),
-        *predicted,
+        *with_safeguards(predicted, plan, jars, params),
     ]
     if jar_plan.copies or migrations or plan.changes:
         findings += unlisted_members(session)
@@ -115,7 +116,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         raise refused(refusals)
     if session.dialect.FLOOR.holds_counts:
         subscribers = [artifact for artifact, one in manifests.items() if one.subscriptions]
-        of_counts += unheld_subscribers(rule, blueprint.slices, subscribers)
+        of_counts += unheld_subscribers(blueprint.slices, subscribers)
     warnings = (
         *build.remarks,
         *of_counts,

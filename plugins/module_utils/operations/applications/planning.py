@@ -9,7 +9,7 @@ A plan has all reasons against it, and none without a difference.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ...basics.errors import AetherError
@@ -20,6 +20,7 @@ from ...cluster.blueprints import Blueprint, Document, Slice
 from ...cluster.failures import removed_by_product
 from ...cluster.look import Layout, Look
 from ...cluster.refusals import unsafe_to_write
+from ...cluster.report import short, some
 from ...cluster.slice_plan import (
     Policy,
     SlicePlan,
@@ -62,6 +63,19 @@ def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy
     # The cluster itself refuses to scale so far.
     too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
     return _if_writable(session, replace(plan, policy=policy, remarks=(*plan.remarks, *too_few)))
+
+
+def doubling_refusals(session: Session, counts: Mapping[str, int], policy: Policy) -> list[Finding]:
+    """Refuse counts on whose way a slice with one instance would get a second one."""
+    doubled = session.slices.doubled_by(counts) if policy.keeps_single else ()
+    if not doubled:
+        return []
+    sentence = (
+        f"This change could cost the routes of {some(sorted(map(short, doubled)))}. A second"
+        " instance for a while would prevent that, but a slice with one instance may have to run"
+        " only once."
+    )
+    return [Finding("only_instance", sentence, option="aether_deploy_allow=only_instance")]
 
 
 def as_successor(

@@ -15,6 +15,7 @@ from dataclasses import replace
 
 from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
+from ...basics.names import base
 from ...cluster.needs import Manifest
 from ...cluster.new_version import NewVersion, topics_of
 from ...cluster.open_routes import opened_by_slices
@@ -30,6 +31,7 @@ from .jars import Jars
 PREDICTIONS = (
     *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
     *("no_factory", "no_jar", "no_routes", "no_section", "no_subscriber"),
+    *("lost_messages", "no_check_path", "only_instance", "small_heap"),
     *("scheduled_task", "values", "baseline"),
 )
 ALLOW_CHOICES = sorted([*PREDICTIONS, "open_route"])  # that one is accepted, and lifts nothing
@@ -106,6 +108,8 @@ def predict(
         staying = {artifact: served[artifact] for artifact in served.keys() - set(plan.gone)}
         remarks += taken_routes(new.values(), staying, plan.documents)
     if has_clients:
-        replaced = [manifests[a] for a in previous if a in plan.leaving and a in manifests]
-        remarks += rules.lost_messages(topics_of(replaced))
+        names = set(map(base, version.new))
+        replaced = [m for m in active if m.artifact in plan.leaving]
+        lost = rules.lost_messages(topics_of(m for m in replaced if base(m.artifact) in names))
+        findings += [Finding("lost_messages", sentence, level=WARNING) for sentence in lost]
     return findings, remarks

@@ -93,8 +93,15 @@ def former_blueprint(
         in_file = {s.artifact: s.minimum for s in kept.slices} if kept else {}
         minimums = {a: least or in_file.get(a, lowest) for a, (_n, least) in own.items()}
         defaults = {s.artifact: s.default_minimum for s in noted.slices} if noted else {}
+        written = {s.artifact: s.own_instances for s in noted.slices} if noted else {}
         slices = [
-            Slice(a, n, max(1, min(n, minimums[a])), default_minimum=defaults.get(a, 0))
+            Slice(
+                a,
+                n,
+                max(1, min(n, minimums[a])),
+                default_minimum=defaults.get(a, 0),
+                written_instances=written.get(a, 0),
+            )
             for a, (n, _least) in own.items()
         ]
         kept = made_of(document.id, slices)

@@ -80,6 +80,9 @@ class PlainSlices:
     def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
         return []
 
+    def doubled_by(self, counts: Mapping[str, int]) -> set[str]:
+        return set()
+
     def make_room(self, room: Room) -> set[str]:
         self.lower_where_easy(room.wanted, room.leaving)  # its drains need no free member
         return set()

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans the instance counts of a change of members: the inventory's, and the room for drains."""
+"""Plans the instance counts of a change of members: the wanted ones, and the room for drains."""
 
 from __future__ import annotations
 
@@ -14,9 +14,12 @@ from ...cluster.count_rule import CountRule, RuledCounts, describe_changes
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step, Want
+from ...cluster.report import short, some
 from ...cluster.serving_capacity import Room, tightest_count, with_raised_counts
 from ..applications.count_plan import CountPlan, plan_counts
 from ..session import Session
+
+SETTING_COUNTS = ("start", "add", "remove", "replace")  # other changes leave them as they are
 
 
 @dataclass(frozen=True)
@@ -87,17 +90,25 @@ def planned_counts(
     """Predict what _aether_counts does before and after these steps."""
     look = session.last
     staying = set(look.ids).difference(want.remove)
+    sets_counts = rule or want.differing or want.change in SETTING_COUNTS
+    plan = CountPlan()
     try:
-        plan = plan_counts(session, rule, len(staying))
+        if sets_counts:
+            plan = plan_counts(session, rule, len(staying), shrinks=bool(want.remove))
     except AetherError as error:  # a cluster that needs a repair may not show its blueprints
         note = f"The instance counts are only known at the end: {error.message}"
-        plan = CountPlan(RuledCounts(notes=[note]))
+        plan = CountPlan(RuledCounts(notes=[note] if rule else []))
     first = plan.to_lower() if want.remove and steps else {}
     on_duty = staying & look.layout.on_duty.union(step.node for step in steps)
     last = plan.to_raise(len(on_duty))
     if not first:
         last.update(plan.to_lower(above=len(staying)))
     ruled = _only_warning(plan.ruled) if want.change == "replace" or want.recover else plan.ruled
+    if unheld := {a: count for a, count in plan.own.items() if count == plan.running[a]}:
+        last.update(unheld)
+        names = some(sorted(map(short, unheld)))
+        note = f"At the end, the count of {names} becomes the minimum for Aether's autoscaler."
+        ruled = replace(ruled, notes=[*ruled.notes, note])
     return PlannedCounts(ruled, first, last, plan.running)
 
 

@@ -26,6 +26,7 @@ from ...basics.options import options, required
 from ...basics.text_files import read_text
 from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
+from ...cluster.count_rule import CountRule
 from ...cluster.look import Look
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
@@ -33,9 +34,12 @@ from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits, held_slices, with_held_up_to
 from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
+from ...saving.held_since import with_holds_of
 from ...saving.state import summary, with_counts_up_to
 from ...saving.tasks import Task
+from ..applications.count_plan import count_members, plan_counts
 from ..applications.jars import Jars, unlisted_members
+from ..best_effort import best_effort
 from ..routes import read_routing
 from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
@@ -72,7 +76,8 @@ def run(params: Options, session: Session) -> Data:
     restore.compare(session.look())
     with failing_with(restore.result):
         outcome = restore.carry_out()
-        return restore.result(" ".join([outcome, *restore.gaps, *restore.slices.finish()]))
+        remarks = [*restore.gaps, *restore.slices.finish(), *restore.hold_counts()]
+        return restore.result(" ".join([outcome, *remarks]))
 
 
 # --- save
@@ -208,7 +213,25 @@ class Restore:
 
     def compare(self, look: Look) -> Difference:
         self.now = Gathered.read(self.session, look, before=self.saved)
+        held = with_holds_of(self.now.state, self.saved.state)
+        if held != self.saved.state:
+            self.saved = replace(self.saved, state=held)
+            self.now = Gathered.read(self.session, look, before=self.saved)
         return self.now.difference.without_pauses()
+
+    def hold_counts(self) -> list[str]:
+        """Make the restored counts minimums, if they were none at the save. Returns remarks.
+
+        A keeper's restore must equal its saved state, and the copy of a switchover its source.
+        """
+        session = self.session
+        if session.check_mode or session.watches or self.params["max_instances"] or not self.done:
+            return []
+        with best_effort(session, "keep the autoscaler from lowering the restored counts"):
+            plan = plan_counts(session, CountRule(), count_members(session.observe()))
+            remarks, warnings = session.slices.hold_counts(plan.counts)
+            return [*remarks, *warnings]
+        return []
 
     def carry_out(self) -> str:
         """Returns what was done, as sentences."""

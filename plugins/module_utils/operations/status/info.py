@@ -34,6 +34,7 @@ from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
 from ..applications.count_plan import RULE_SPEC, count_members, plan_counts, rule_of
+from ..applications.own_counts import doubtful_subscribers
 from ..applications.released import read_held_slices, unfinished_deployments
 from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
@@ -196,19 +197,22 @@ def _count_drift(session: Session, params: Options) -> list[ToFix]:
     if reason := params["unusable"].get("slice_instances"):
         return [ToFix("slice_instances", f"The instance counts are not compared: {reason}")]
     rule = rule_of(params)
-    if not (rule and session.last.holds("majority")):
+    if not session.last.holds("majority"):
         return []
     try:
         plan = plan_counts(session, rule, count_members(session.last))
     except AetherError as error:
-        return [ToFix("slice_instances", f"{VARIABLE} is not compared: {error.message}")]
+        sentence = f"{VARIABLE} is not compared: {error.message}"
+        return [ToFix("slice_instances", sentence)] if rule else []
     mistakes = [*(refusal.sentence for refusal in plan.ruled.refusals), *plan.ruled.warnings]
     to_fix = [ToFix("slice_instances", sentence) for sentence in mistakes]
-    if higher := plan.to_raise(len(session.last.layout.on_duty)):
-        changes = describe_changes(plan.running, higher)
-        to_fix.append(ToFix("fewer_instances", f"{VARIABLE} asks for more instances: {changes}."))
+    higher = plan.to_raise(len(session.last.layout.on_duty))
+    for source, counts in ((VARIABLE, plan.ruled.counts), ("The blueprint", plan.own)):
+        changes = describe_changes(plan.running, {a: n for a, n in higher.items() if a in counts})
+        if changes:
+            to_fix.append(ToFix("fewer_instances", f"{source} asks for more instances: {changes}."))
     with suppress(AetherError):  # the blueprints could be read a moment ago
-        unheld = session.slices.unheld_counts(plan.ruled.counts)
+        unheld = session.slices.unheld_counts({**doubtful_subscribers(session), **plan.counts})
         to_fix += [ToFix(finding.code, finding.sentence) for finding in unheld]
     return to_fix
 

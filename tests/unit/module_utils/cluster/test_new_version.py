@@ -155,11 +155,11 @@ def test_deploy_names_what_goes_and_comes_and_refuses_to_lose_all_routes(shop, t
     assert "Routes" not in first["msg"]
     other = build(tmp_path, "1.1.0", [COUNT, ("GET", "/cart/{id}", "public")], topic_lines())
     plan = shop.run(deploy, src=other, check_mode=True)["msg"].splitlines()
-    assert plan[-2:] == ["Routes that go: POST /cart.", "Routes that come: GET /cart/{id}."]
+    assert plan[-3:-1] == ["Routes that go: POST /cart.", "Routes that come: GET /cart/{id}."]
     without = build(tmp_path, "2.0.0", [])
     for check_mode in (True, False):
         refusal = shop.refusal(deploy, src=without, check_mode=check_mode)
-        assert refusal["option"] == "aether_deploy_allow=no_routes"
+        assert refusal["option"] == "aether_deploy_allow=no_check_path,no_routes"
         assert "GET /cart/count, POST /cart" in refusal["sentence"]
     assert not list(tmp_path.rglob(path_of("org.example:cart:2.0.0")))
     shop.run(deploy, src=without, allow=["no_routes"], stand_in=False)

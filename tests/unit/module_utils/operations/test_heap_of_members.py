@@ -6,6 +6,7 @@
 
 import httpx
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.slice_jar import (
     read_slice,
 )
@@ -35,13 +36,13 @@ class Shop:
         self.disks = LocalDisks(folder, cluster.ids)
         start(cluster, self.disks)
 
-    def deploy(self, version, methods, check_mode=False):
+    def deploy(self, version, methods, check_mode=False, allow=()):
         routes = [("GET", f"/cart/r{number}", "public") for number in range(methods)]
         slice_jar(self.folder / f"cart-{version}.jar", f"org.example:cart:{version}", (), routes)
         file = self.folder / "shop.toml"
         file.write_text(BLUEPRINT.format(version))
         given = {"src": str(file), "min_healthy_time": 0.1, "stand_in": False}
-        given.update(folder=str(self.folder), check_mode=check_mode)
+        given.update(folder=str(self.folder), check_mode=check_mode, allow=allow)
         return run(deploy, self.cluster, self.disks, **given)["msg"]
 
     def call(self, methods):
@@ -65,8 +66,11 @@ def shop(tmp_path):
 
 def test_all_three_name_the_heap_before_any_request(shop):
     warning = "Set aether_heap: 512m in the inventory, and run rolling_restart. [small_heap]"
-    assert warning in shop.deploy("1.0.0", methods=10, check_mode=True)
-    assert warning in shop.deploy("1.0.0", methods=10)
+    for check_mode in (True, False):
+        with pytest.raises(AetherError, match="aether_heap: 512m.*aether_deploy_allow=small_heap"):
+            shop.deploy("1.0.0", methods=10, check_mode=check_mode)
+    assert warning in shop.deploy("1.0.0", methods=10, allow=["small_heap"])
+    assert "runs already" in shop.deploy("1.0.0", methods=10)
     (entry,) = shop.attention()
     assert "heap of 256 MB. Set aether_heap: 512m in the inventory" in entry["sentence"]
     assert entry["play"] == "rolling_restart"
@@ -85,7 +89,8 @@ def test_a_previous_version_counts_with_what_it_has_served(shop):
     assert "heap" not in shop.deploy("1.0.0", methods=5)
     shop.call(methods=4)
     assert shop.attention() == []
-    assert "it frees the 80 MB of previous versions." in shop.deploy("2.0.0", methods=5)
+    deployed = shop.deploy("2.0.0", methods=5, allow=["small_heap"])
+    assert "it frees the 80 MB of previous versions." in deployed
     (entry,) = shop.attention()
     assert entry["sentence"].endswith("it frees the 80 MB of previous versions.")
 

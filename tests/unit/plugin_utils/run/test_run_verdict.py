@@ -58,7 +58,7 @@ def test_the_cluster_must_be_complete():
 
 def test_a_majority_is_enough_after_the_window_has_closed():
     end = end_of(PLAN, left=LEFT)
-    assert (end.require, end.members, end.slice_instances) == ("majority", ["n1", "n2"], None)
+    assert (end.require, end.members, end.sets_counts) == ("majority", ["n1", "n2"], False)
     assert LEFT["msg"] in end.closing_lines
 
 
@@ -112,20 +112,20 @@ def test_lost_routes_fail_unless_a_dry_run_would_repair(plan, variables, routes,
 @pytest.mark.parametrize(
     ("plan", "variables", "expected"),
     [
-        (PLAN, PLAIN, (True, False, 3)),
-        (PLAN, GRACEFUL, (True, True, 3)),
-        (PLAN, DRY_RUN, (False, False, None)),
-        (NO_STEPS, GRACEFUL, (False, False, 3)),
-        (NO_STEPS, DRY_RUN, (False, False, 3)),
+        (PLAN, PLAIN, (True, False, True)),
+        (PLAN, GRACEFUL, (True, True, True)),
+        (PLAN, DRY_RUN, (False, False, False)),
+        (NO_STEPS, GRACEFUL, (False, False, True)),
+        (NO_STEPS, DRY_RUN, (False, False, True)),
     ],
 )
 def test_drains_end_and_counts_rise_after_the_steps(plan, variables, expected):
     end = end_of(plan, variables)
-    assert (end.ends_drains, end.restores_counts_first, end.slice_instances) == expected
+    assert (end.ends_drains, end.restores_counts_first, end.sets_counts) == expected
 
 
 def test_a_later_playbook_does_not_set_the_counts_again():
-    assert end_of(PLAN, verified_plan=PLAN["at"]).slice_instances is None
+    assert not end_of(PLAN, verified_plan=PLAN["at"]).sets_counts
 
 
 @pytest.mark.parametrize(

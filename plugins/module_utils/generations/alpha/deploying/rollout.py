@@ -25,9 +25,13 @@ from ....operations.applications.released import former_blueprint, read_document
 from ....operations.applications.rollback import restore, roll_back, steps_back_to
 from ....operations.applications.slices import PlainRollout
 from ....operations.generation import JarStore
+from ..instances.route_tables import names
 from . import stand_in
 from .executor import Executor
 
+MAY_RUN_TWICE = (
+    " If {} may run twice for a while, more moves are possible with allow: [only_instance]."
+)
 CONTINUE_AFTER_RESTART = (
     " The playbook rolling_restart makes the routes known again, and then continues; with"
     " aether_graceful, scale_slices restarts a member by itself. To accept failed requests instead,"
@@ -43,6 +47,7 @@ class Rollout(PlainRollout):
     def __init__(self, executor: Executor):
         super().__init__(executor)
         self._owner = executor.owner
+        self._owner.keeps_single = self.plan.policy.keeps_single
         self._lowered: dict[str, int] = {}  # requested counts below those that run
 
     @contextmanager
@@ -140,6 +145,7 @@ class Rollout(PlainRollout):
         for artifact, count in self._lowered.items():
             self.executor.expect(Slice(artifact, count, 0))
         if not self.plan.policy.accepts_minimum:
+            self.executor.hold_extras()  # of other slices, which have kept their routes
             self.executor.wait()
 
     def _lower(self) -> bool:
@@ -152,6 +158,8 @@ class Rollout(PlainRollout):
             if self.plan.policy.accepts_minimum:
                 return False
             if "lost_routes" not in self.plan.policy.allowed:
+                if singletons := self._owner.kept_single():
+                    error.message += MAY_RUN_TWICE.format(names(singletons))
                 error.message += CONTINUE_AFTER_RESTART
                 raise
             self._owner.lower_at_once(self._lowered)

@@ -28,10 +28,12 @@ Decisions:
   best-effort drain was stuck: a wait would prolong the calls to a stale entry, and an overload.
 * A minimum falls together with its count, one instance at a time. That costs a blueprint for each
   unload, but the autoscaler would use a minimum that falls before a wait.
-* A slice with one instance may have to run only once. aether_drain refuses to double it without
-  consent. A playbook has to continue, so it starts the second instance and says so.
-* An inventory's count is also the minimum (held_counts.py), because nothing else stops the
+* A slice with one instance may have to run only once. aether_drain and scale_slices refuse to
+  double it without consent. A change of members has to continue, so it starts the second instance
+  and says so.
+* A count is also the minimum (held_counts.py), because nothing else stops the
   autoscaler. A comment in the blueprint's kept file tells it from the user's minAvailable, so
   rollbacks and saved states need no second note. Refusals, and the question whether enough
-  instances run, go by Slice.own_minimum.
+  instances run, go by Slice.own_minimum. Another comment keeps the user's count, down to which a
+  removal lowers one that was raised since.
 """

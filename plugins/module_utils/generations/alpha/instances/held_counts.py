@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Makes the counts of aether_slice_instances the minimums of slices that run already.
+"""Makes the counts of slices that run already their minimums.
 
 When the load falls, the autoscaler unloads an instance of each slice that is above its minimum, and
 that deletes the slice's subscriptions (docs/product.md 6). Only a blueprint sets a minimum. So it

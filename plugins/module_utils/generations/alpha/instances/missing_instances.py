@@ -11,11 +11,12 @@ blueprint, applied again, ends all that (docs/product.md 6).
 
 from __future__ import annotations
 
+from ....basics.names import version_of
 from ....cluster.blueprints import Document
-from ....cluster.failures import changed_by_autoscaler, not_started
+from ....cluster.failures import changed_by_autoscaler, not_started, started_before
 from ....cluster.look import Look
 from ....cluster.placement import given_up, wanted_numbers
-from ....cluster.succession import former_versions
+from ....cluster.succession import other_versions
 from ....operations.applications.released import (
     read_documents,
 )
@@ -55,12 +56,22 @@ def before_deletion(session: Session, document: Document) -> None:
 
 
 def downgraded(session: Session) -> dict[str, str]:
-    """Slices in whose place the autoscaler has started a former version -> a sentence."""
+    """Slices in whose place the autoscaler has started a version that had left -> a sentence.
+
+    A later version counts only if it was rolled back. Else Aether's own rollout has brought it,
+    which changes no blueprint.
+    """
     running = session.last.layout.targets
-    former = former_versions(read_documents(session), running) if running else {}
-    scaled = changed_by_autoscaler(session.events()) if former else ()
-    text = "The autoscaler has started the previous version %s in place of %s."
-    return {wanted: text % (other, wanted) for other, wanted in former.items() if other in scaled}
+    others = other_versions(read_documents(session), running) if running else {}
+    events = session.events() if others else []
+    sentences = {}
+    for other in others.keys() & changed_by_autoscaler(events):
+        wanted = others[other]
+        is_older = version_of(other) < version_of(wanted)
+        if is_older or started_before(events, other, wanted):
+            version = f"{'previous' if is_older else 'rolled-back'} version {other}"
+            sentences[wanted] = f"The autoscaler has started the {version} in place of {wanted}."
+    return sentences
 
 
 def _may_start(session: Session, short: dict[str, int]) -> dict[str, int]:

@@ -98,12 +98,16 @@ def _is_only_lost_on(member: str, routing: Routing) -> bool:
 
 
 class Owner:
-    """Has the memory of its task. ``drained``: the members that it has drained by itself."""
+    """Has the memory of its task. ``drained``: the members that it has drained by itself.
+
+    ``keeps_single``: only a repair may run a slice with one instance twice.
+    """
 
     def __init__(self, session: Session):
         self.session = session
         self.moves = Moves(session)
         self.drained: set[str] = set()
+        self.keeps_single = False
         self._tables = RouteTables(session)
         self._repair = RouteRepair(session, self._tables, self.moves)
         self.debts = Debts(session, self._tables)
@@ -158,6 +162,27 @@ class Owner:
         single = {artifact for artifact in targets if wanted[artifact] == 1}
         return single - self.debts.slices() if single else single
 
+    def doubled_by(self, counts: Mapping[str, int]) -> set[str]:
+        """Find the singletons whose routes need a second instance on the way to these counts.
+
+        A count of 0 removes a slice.
+        """
+        leaving = {artifact for artifact, count in counts.items() if not count}
+        lowered = {artifact: count for artifact, count in counts.items() if count}
+        singletons = self.singletons().difference(self.extras(), leaving)
+        singletons -= {artifact for artifact, count in lowered.items() if count > 1}
+        if not singletons:
+            return set()
+        exposed = self.exposed_by_unloads(lowered) | self._planner(leaving).exposed_by_removal()
+        return singletons & exposed
+
+    def kept_single(self) -> set[str]:
+        """Find the singletons that no move may double."""
+        if not self.keeps_single:
+            return set()
+        targets = self.session.last.layout.targets
+        return {artifact for artifact in self.singletons() if targets[artifact] == 1}
+
     def take_back(self, artifacts: Collection[str]) -> list[str]:
         """Unload the extra instances of these slices where that is safe. Says which ones stay."""
         counts = {a: extra.wanted for a, extra in self.extras().items() if a in artifacts}
@@ -177,7 +202,10 @@ class Owner:
     def member_to_restart(self) -> str:
         """Name a member after whose restart extra instances can go. Empty if there is none."""
         counts = wanted_counts(self.extras())
-        return self._planner().member_to_restart(counts) if counts else ""
+        member = self._planner().member_to_restart(counts) if counts else ""
+        return (
+            "" if self.kept_single().intersection(self.session.last.layout.on(member)) else member
+        )
 
     # --- before instances unload
 
@@ -228,7 +256,8 @@ class Owner:
         is_confirmed = self._order.is_confirmed(planner.layout.witness)
         if is_confirmed and (predicted_move := predicting.toward(counts)):
             return predicted_move
-        if protection := planner.lowering(counts, keep_room):
+        protection = planner.lowering(counts, keep_room)
+        if protection and protection.subject not in self.kept_single():
             return protection
         with_reserve = replace(planner, drainable=self._drainable(leeway))
         if drain_of_reserve := with_reserve.toward(counts):
@@ -504,6 +533,8 @@ class Owner:
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
         spared = {leeway.member, *leeway.spared, *found_by_address(look)}
+        # A drain starts the replacement before it unloads an instance.
+        spared.update(host for single in self.kept_single() for host in look.layout.hosts[single])
         return look.layout.on_duty & (untried - spared) if may_drain else frozenset()
 
     def _follow(

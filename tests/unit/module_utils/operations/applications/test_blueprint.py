@@ -138,7 +138,7 @@ def refused(cluster, **options):
 def test_from_nothing_twice_changed_and_away(three):
     lines = []
     plan = applied(three, check_mode=True, content=toml(cart=(2, 1), shop=(3, 2)))
-    assert plan["changed"] and [a["sent"] for a in plan["actions"]] == [False] and ids(three) == []
+    assert plan["changed"] and [a["sent"] for a in plan["actions"]] == [False, False] and ids(three) == []
     for node in three.ids:
         three.set(node, slice_delay=30)  # so that there is something to wait for
     done = applied(three, content=toml(cart=(2, 1), shop=(3, 2)), progress=lines.append)
@@ -184,7 +184,7 @@ def test_what_is_on_its_way_is_waited_for_and_counts_as_no_change(three):
 
 
 def test_unchanged_is_one_round_of_reads(three, monkeypatch):
-    given(three, cart=(2, 1))
+    given(three, cart=(2, 2))
     asked = []
     original = session.Session.__init__
 
@@ -194,7 +194,7 @@ def test_unchanged_is_one_round_of_reads(three, monkeypatch):
         self.client.probe = lambda endpoint, method, path, *more, **options: (asked.append((endpoint.url, method, path)), exchange(endpoint, method, path, *more, **options))[1]
 
     monkeypatch.setattr(session.Session, "__init__", counting)
-    assert not applied(three, content=toml(cart=(2, 1)))["changed"]
+    assert not applied(three, content=toml(cart=(2, 2)))["changed"]
     repeated = [path for url, method, path in asked if asked.count((url, method, path)) > 1]
     assert repeated == ["/api/config/overrides"] * 2  # the kept file, and the extra instances
     assert {method for _, method, _ in asked} == {"GET"}
@@ -259,7 +259,7 @@ def test_what_is_allowed_is_done(three):
     swapped = applied(three, id=ID, slices=entries(shop=(3, 2)) + [{"artifact": two, "instances": 2, "min_available": 1}], allow_swap=True)
     assert swapped["changed"] and CART not in shown(three) and count(three, two) == 2
     pruned = applied(three, id=ID, slices=entries(shop=(3, 2)), prune=True, allow_downtime=True)
-    assert [a["method"] for a in pruned["actions"]] == ["DELETE", "POST"] and list(shown(three)) == [SHOP] and settled(three)
+    assert [a["method"] for a in pruned["actions"]] == ["DELETE", "POST", "POST"] and list(shown(three)) == [SHOP] and settled(three)
     assert not applied(three, id=ID, slices=entries(shop=(3, 2)), prune=True)["changed"]
 
 
@@ -325,7 +325,7 @@ def test_what_is_rejected_is_deleted_when_the_deadline_is_short_and_when_the_ans
     for node in three.ids:
         three.set(node, error_but_applied=True)
     error = refused(three, content=toml(cart=(2, 1)))
-    assert error.kind == "rejected" and len([a for a in error.data["result"]["actions"] if a["method"] == "POST"]) == 1 and ids(three) == []
+    assert error.kind == "rejected" and len([a for a in error.data["result"]["actions"] if a["path"] == "/api/blueprint"]) == 1 and ids(three) == []
 
 
 @pytest.mark.lengthy
@@ -574,9 +574,9 @@ def test_a_lost_answer_to_a_blueprint_is_read_again(three):
     for node in three.ids:
         three.set(node, hang_writes="after")
     done = applied(three, content=toml(cart=(2, 1)), read_timeout=0.3)
-    assert done["changed"] and [a["method"] for a in done["actions"]] == ["POST"] and settled(three) and count(three) == 2
+    assert done["changed"] and [a["path"] for a in done["actions"]] == ["/api/blueprint", "/api/config"] and settled(three) and count(three) == 2
     gone = applied(three, id=ID, state="absent", read_timeout=0.3)
-    assert [a["method"] for a in gone["actions"]] == ["DELETE"] and ids(three) == [] and shown(three) == {}
+    assert [a["method"] for a in gone["actions"]] == ["DELETE", "DELETE"] and ids(three) == [] and shown(three) == {}
 
 
 def test_a_member_that_never_answers_a_write_is_passed_over(three):

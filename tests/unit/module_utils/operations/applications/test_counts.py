@@ -119,7 +119,7 @@ def test_a_named_count_below_the_minimum_is_refused_everywhere(april):
     for command in (lambda: deploy(april, value), april.scale_slices, lambda: april.run(REMOVE)):
         with pytest.raises(AetherError, match="the minimum of its blueprint is 2"):
             command()
-    assert numbers(april) == (3, 3, 2)
+    assert numbers(april) == (3, 3, 3)
 
 
 @pytest.mark.slow
@@ -183,10 +183,10 @@ def test_two_drains_make_room_after_a_peak(april, peak, returning):
     april.cluster.autoscale_to("cart", peak)
     for name in ("n5", "n4"):
         april.task(drain, name=name, make_room=True)
-    assert numbers(april) == (3, 3, 2)
+    assert numbers(april) == (3, 3, 3)
     for name, count in zip(returning.split(), (4, peak)):
         april.task(drain, name=name, state="active")
-        assert numbers(april) == (count, count, 2)
+        assert numbers(april) == (count, count, count)
 
 
 @pytest.mark.parametrize("has_routes", [True, False])

@@ -64,7 +64,7 @@ def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
 
 
 def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkeypatch):
-    monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\n")
+    monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\nminAvailable = 2\n")
     with members(tmp_path) as cluster:
         release(cluster, tmp_path, "1.0.0")
         for node in cluster.ids:

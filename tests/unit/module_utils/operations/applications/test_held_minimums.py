@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A count of aether_slice_instances stops the autoscaler, and no playbook."""
+"""A count stops the autoscaler, and no playbook."""
 
 import json
 import time
@@ -13,7 +13,6 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import from_toml
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.count_rule import (
-    read_rule,
     unheld_subscribers,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
@@ -197,7 +196,7 @@ def test_after_a_rollback_the_minimum_still_gives_way(april):
 )
 def test_only_a_subscriber_above_the_users_minimum_gets_a_warning(written, subscribers, warns):
     slices = from_toml(f"{SHOP}minAvailable = {written}\n")[0].slices
-    assert bool(unheld_subscribers(read_rule("80%"), slices, subscribers)) == warns
+    assert bool(unheld_subscribers(slices, subscribers)) == warns
 
 
 @pytest.mark.slow

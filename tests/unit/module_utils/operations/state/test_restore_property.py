@@ -34,6 +34,7 @@ def fill(cluster, disks, folder, dice):
         run(artifact, cluster, disks, artifact=name, src=str(jar))
     for number, identity in enumerate(ids):
         own = [{"artifact": a, "instances": dice.randint(1, 3)} for a in slices[number :: len(ids)]]
+        own = [{**entry, "min_available": 1} for entry in own]  # else a restore raises it
         run(blueprint, cluster, disks, id=identity, slices=own, stable_for=0.0)
     for name in NAMES:
         writes = [

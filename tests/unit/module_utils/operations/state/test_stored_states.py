@@ -130,8 +130,8 @@ def test_a_deployed_and_scaled_application_of_0_7_0_restores(tmp_path):
         options = {"path": str(path), "stable_for": 0.1, "folder": str(tmp_path)}
         assert "Every slice is active." in disks.run(state, cluster, hosts, **options)["msg"]
         shown = whole(cluster, "n2")
-        assert shown["blueprints"] == {SHOP: {cart: 1}} and shown["counts"] == {cart: (2, 1)}
-        assert shown["overrides"] == saved.read(str(path)).state.overrides != {}
+        assert shown["blueprints"] == {SHOP: {cart: 2}} and shown["counts"] == {cart: (2, 2)}
+        assert shown["overrides"].keys() == saved.read(str(path)).state.overrides.keys() != set()
         assert not disks.run(state, cluster, hosts, **options)["changed"]
 
 

@@ -684,6 +684,18 @@ def slow_start(april):
 
 
 @case("downgraded")
+def rolled_back_version_scaled(april):
+    newer = artifact("cart", "1.1.0")
+    april.put_jar(newer)
+    april.cluster.deploy("shop", "1.1.0", cart=3)
+    april.cluster.deploy("shop", cart=3)
+    april.cluster.autoscale("n1", newer, 3)
+    april.cluster.wait_for_count("cart", 3, "1.1.0")
+    yield
+    april.file.write_text(blueprint("shop", cart=3))
+
+
+@case("downgraded")
 @case("downgraded", standby=True)
 def previous_version_scaled(april):
     april.put_jar(artifact("cart", "1.1.0"))

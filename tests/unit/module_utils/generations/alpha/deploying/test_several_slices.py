@@ -228,8 +228,8 @@ def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
         release(cluster)
         error = failure(cluster, "1.1.0")
         assert error.kind == "failed" and error.message.count("IllegalStateException") == 1
-        # The minimums of the previous version, the new one, and the rollback.
-        assert writes(error.data["result"]) == ["POST", "POST", "POST"]
+        # The new version, and the rollback.
+        assert writes(error.data["result"]) == ["POST", "POST"]
         assert loaded(cluster) == whole("1.0.0")
 
 

@@ -37,7 +37,10 @@ from support.hosts.node_hosts import Host, change
 from support.plays.planning import planned
 
 CART = "org.example:cart:1.0.0"
-SHOP = {"id": "org.example:shop:1.0.0", "slices": [{"artifact": CART, "instances": 2}]}
+SHOP = {
+    "id": "org.example:shop:1.0.0",
+    "slices": [{"artifact": CART, "instances": 2, "min_available": 1}],
+}
 
 
 def instances(cluster, node="n1"):
