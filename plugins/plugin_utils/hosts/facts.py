@@ -19,6 +19,7 @@ from ...module_utils.host.config.node import Membership
 from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.operations.members.steps import UPGRADES
 from ..ansible_compat.running_task import running_task
+from ..inventory.app_access import is_public
 from ..inventory.cluster import (
     Inventory,
     cluster_name,
@@ -109,6 +110,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         )
         if check and not errors:
             member.update(_for_later_steps(variables))
+            member.update(is_public=is_public(variables), cluster=cluster_name(variables))
             member["runs_tasks_first"] |= bool(chosen and running and running.has_other_tasks)
         if HostResults(inventory.here).is_rolling_reboot and results.maintenance:
             member["maintenance"] = maintenance_in_words(results.maintenance)
