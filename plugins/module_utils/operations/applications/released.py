@@ -17,7 +17,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from ...api.redaction import without_queries
+from ...api.redaction import to_show, without_queries
 from ...basics.errors import Data
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
@@ -212,6 +212,7 @@ class Record:
         known = {
             k: v for k, v in self.data.items() if k not in ("text", "counts", "wanted", "began")
         }
+        outcome = to_show(self.session.client.cleaner.text(outcome))  # a message, not data
         self.write({**known, "outcome": outcome[:LONGEST], **new})
 
     def write(self, data: Data) -> None:

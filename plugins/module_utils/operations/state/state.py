@@ -19,6 +19,7 @@ from functools import partial
 
 from ...api.client import Write
 from ...api.management.settings import OWN_NOTE
+from ...api.untrusted import printable
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
@@ -114,7 +115,7 @@ def save(path: str, params: Options, session: Session) -> Data:
             refuse_losses(params, now, files)  # some artifacts may be unreadable
     lost = saved.read(path, is_new=True).left_out
     text = "Saved in %s and read back: %s" % (path, shown)
-    text += " LOST, as allowed: %s." % ", ".join(lost) if lost else ""
+    text += " LOST, as allowed: %s." % printable(", ".join(lost)) if lost else ""
     missing = sorted({*now.without_jar, *now.unreadable})
     done = _marked(result(text, changed=True), missing, now.why_without_jar())
     if params["packed"]:
@@ -253,7 +254,7 @@ class Restore:
             text = "Everything was sent, but the cluster still differs from %s: %s."
             text = text % (path, "; ".join(differs))
             raise AetherError("differs", text, difference=differs)
-        return "\n".join([*self._outcome(), *self._left_over(left)])
+        return "\n".join(map(printable, [*self._outcome(), *self._left_over(left)]))
 
     def _outcome(self) -> Iterator[str]:
         """Says what was restored, and how the slices are."""
@@ -342,7 +343,7 @@ class Restore:
         # Members that do not answer yet find their own overrides when they start.
         for key, value in of_silent(self.saved.state.overrides, self.now.told).items():
             if node_of(key)[0] in self.session.members and key not in self.saved.left_out:
-                why = "configuration override %s: its node does not answer" % key
+                why = "configuration override %s: its node does not answer" % printable(key)
                 steps.insert(0, Step("override", key, value, why))
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
@@ -350,7 +351,7 @@ class Restore:
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
             text = "The API hides the value of %s. Give it in aether_overrides."
-            refusals.append(Finding("override", text % key))
+            refusals.append(Finding("override", text % printable(key)))
         refusals = refusals or self._complete_jars(steps)
         if refusals:
             raise refused(refusals)
