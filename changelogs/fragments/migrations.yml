@@ -24,3 +24,5 @@ bugfixes:
     update lists all its migrations; Aether skips those that have run.
   - >-
     status, site, verify - name a deployment that was interrupted, and ``verify`` fails with ``unfinished_deploy``.
+  - >-
+    undeploy - also removes the copy of the previous version that an interrupted deployment has left.

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
@@ -45,6 +46,19 @@ def test_a_taken_route_is_a_warning(hosts):
     assert second.code == 0
     assert "cart of the running application org.example:shop share GET /cart/count" in words(second)
     assert "org.example:cart share GET /cart/count" in words(hosts.run("pragmatica.aether.status"))
+
+
+def test_verify_fails_until_an_unfinished_deployment_has_run_again(hosts):
+    shop = build(hosts.folder, "shop", "cart", "/cart/count")
+    assert hosts.run("pragmatica.aether.deploy", "-e", shop, *QUICK).code == 0
+    [key] = [k for k in hosts.cluster.get("n1", "/api/config/overrides") if "former" in k]
+    left = {"text": blueprint("shop", "0.9.0", cart=3), "wanted": artifact("shop")}
+    hosts.cluster.post("n1", "/api/config", {"key": key, "value": json.dumps(left)})
+    hosts.cluster.wait_for_quiet()
+    unfinished = hosts.run("pragmatica.aether.verify")
+    assert unfinished.code != 0 and "[unfinished_deploy]" in unfinished.output
+    assert hosts.run("pragmatica.aether.deploy", "-e", shop, *QUICK).code == 0
+    assert hosts.run("pragmatica.aether.verify").code == 0
 
 
 @pytest.mark.slow

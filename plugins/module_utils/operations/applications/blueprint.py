@@ -37,7 +37,7 @@ from .planning import (
     validate_with_jars,
 )
 from .predictions import PREDICTIONS, predict, read_manifests, refusals_and_warnings
-from .released import read_documents
+from .released import Record, read_documents
 from .results import blueprint_result
 from .rollback import carry_out_or_roll_back
 
@@ -130,6 +130,8 @@ def change_slices(
         if plan.applies:
             plan = copy_jars(session, plan)
         rollout = session.slices.rollout(plan)
+        if plan.step == "delete" and (interrupted := Record.read(session, plan.id).former):
+            rollout.stop_stand_in(interrupted.blueprint)
         with rollout.guarding_routes():
             carry_out_or_roll_back(session, rollout, plan, always=params["rollback_on_failure"])
         if plan.artifact:

@@ -7,18 +7,20 @@
 from __future__ import annotations
 
 import json
+import sys
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
     blueprint,
+    deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
     note_of,
 )
 from simnode.testing import SimCluster
-from support.clusters.deploying import FAILED, SHOP, failure, members, release
+from support.clusters.deploying import FAILED, QUICK, ROUTES, SHOP, failure, members, release
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import run
 
@@ -62,6 +64,24 @@ def test_what_the_product_has_removed_is_deleted_for_good(tmp_path):
         done = run(blueprint, cluster, cluster.disks, **absent)
         assert [action["method"] for action in done["actions"]] == ["DELETE"]
         assert not run(blueprint, cluster, cluster.disks, **absent)["changed"]
+
+
+@pytest.mark.lengthy
+def test_a_deletion_also_removes_the_copy_that_a_killed_deployment_has_left(tmp_path, monkeypatch):
+    def build(version):
+        slice_jar(tmp_path / f"{version}.jar", f"org.example:cart:{version}", routes=ROUTES)
+        file = tmp_path / "all.toml"
+        file.write_text(SHOP % (version, version) + "instances = 3\n")
+        return {"src": str(file), "check_path": "/cart/count", **QUICK}
+
+    with members(tmp_path) as cluster:
+        run(deploy, cluster, cluster.disks, **build("1.0.0"))
+        monkeypatch.setattr(deploy.Deployer, "apply", lambda _: sys.exit())
+        with pytest.raises(SystemExit):
+            run(deploy, cluster, cluster.disks, **build("1.1.0"))
+        assert "shop-former" in str(cluster.get("n1", "/api/blueprints"))
+        run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
+        assert cluster.get("n1", "/api/blueprints") == {}
 
 
 def test_migrations_are_tried_again_or_skipped(tmp_path):
