@@ -19,6 +19,7 @@ from ...cluster.look import Look
 from ...cluster.needs import Route
 from ...cluster.open_routes import opened_by_start
 from ...cluster.plan import Step
+from ...saving.choice import choose
 from ...saving.host_states import HostStates
 from ..applications.jars import Jars
 from ..applications.predictions import read_manifests
@@ -48,13 +49,14 @@ def opened_by_steps(
 
 
 def _routes(session: Session, look: Look, hosts: Sequence[Host] = ()) -> list[Route]:
-    """Collect the routes of the slices that run, and of those that the hosts would restore.
+    """Collect the routes of the slices that run, or else of those that the hosts have saved.
 
     The JARs count too, because the members may have forgotten a route that still answers.
     """
     slices = {artifact for view in look.answering for artifact in view.targets}
-    if any(host.keeps_states for host in hosts):
-        slices.update(*(state.copy.slices for state in HostStates(hosts).lost(slices)))
+    if not look.reliable and any(host.keeps_states for host in hosts):
+        saved = choose(HostStates(hosts).keepers).candidates
+        slices.update(*(state.copy.slices for state in saved))
     jars = Jars(session, look)
     jars.running = set()  # any host that has a JAR will do
     for host in hosts:
