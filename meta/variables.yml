@@ -297,7 +297,7 @@ deploy:
     elements: str
     default: []
     description: >-
-      Codes of refusals that you want treated as warnings, such as V(no_section). A refusal names
+      Codes of refusals that you want treated as warnings, such as V(no_section) or V(lost_messages). A refusal names
       this variable if it can be overridden. With V(baseline), you state that the table
       C(aether_schema_history) has a row for each migration that was applied.
   aether_allow_standby:

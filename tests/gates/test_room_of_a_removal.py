@@ -8,8 +8,12 @@ from contextlib import closing
 from functools import partial
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
+    as_note,
+    note_of,
+)
 from local_hosts import LocalHosts
-from support.clusters.routed import blueprint
+from support.clusters.routed import artifact, blueprint
 
 pytestmark = pytest.mark.slow
 REMOVAL = ("pragmatica.aether.remove_node", "-e", "aether_remove=n5,n4 aether_yes=true")
@@ -19,6 +23,10 @@ SLICES = dict.fromkeys(("cart", "mail", "news", "tax"), 4)
 def instances(hosts):
     slices = hosts.cluster.get("n1", "/api/slices").get("slices", [])
     return [sum(i["state"] == "ACTIVE" for i in each.get("instances", [])) for each in slices]
+
+
+def minimums(hosts):
+    return [each["minInstances"] for each in hosts.cluster.get("n1", "/api/slices")["slices"]]
 
 
 @pytest.fixture
@@ -55,3 +63,29 @@ def test_a_refused_second_plan_changes_no_member_and_ends_the_drains(five):
     assert run.code != 0
     assert not run.started
     assert run.of_task("Restore the instance counts if the new plan is refused")
+
+
+def test_the_smallest_inventory_holds_its_counts_and_undoes_a_peak(tmp_path):
+    """The application is one of 0.14.0: its file is kept, and its minimums are Aether's."""
+    text = blueprint("shop", **dict.fromkeys(SLICES, 3)).replace("minAvailable = 1\n", "")
+    with closing(LocalHosts(tmp_path, size=5)) as hosts:
+        cluster = hosts.cluster
+        cluster.defaults.update(routed="org.example")
+        hosts.form()
+        hosts.variables.update(aether_graceful=True, aether_balancer_delay=0)
+        cluster.post("n1", "/api/blueprint", text)
+        cluster.post(
+            "n1", "/api/config", {"key": note_of(artifact("shop")), "value": as_note(text)}
+        )
+        cluster.wait(lambda: instances(hosts) == [3] * 4, "the instances")
+
+        site = hosts.run("pragmatica.aether.site")
+        assert (site.code, list(site.started), minimums(hosts)) == (0, [], [3] * 4)
+        for name in SLICES:
+            cluster.autoscale("n1", artifact(name), 4)
+        cluster.wait(lambda: instances(hosts) == [4] * 4, "the autoscaler's instances")
+
+        removal = hosts.run(*REMOVAL)
+        assert removal.code == 0
+        assert "without a complete drain" not in removal.output
+        assert instances(hosts) == minimums(hosts) == [3] * 4

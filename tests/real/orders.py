@@ -129,7 +129,7 @@ def slow_database(cluster: Cluster) -> None:
     """the database stalls for 7 s; count the messages that arrive twice (see --config)"""
     require_topics(cluster)
     section = cluster.settings.config["aether_config"].get("app-http", {})
-    what = f"the database stalls, `forward_timeout` {section.get('forward_timeout', '5s')}"
+    what = f"the database stalls, `forward_timeout` {section.get('forward_timeout', '20s')}"
     with serving(cluster, 5), measured(cluster, what) as run:
         run.linger = 15
         with run.disturbed():

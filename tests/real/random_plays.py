@@ -17,7 +17,6 @@ from serving import (
     counts,
     extra_vars,
     measured,
-    minimum,
     serving,
     unanswered,
     works_again,
@@ -63,8 +62,7 @@ def play(run: Run, kind: str, chance: random.Random) -> None:
     cluster = run.cluster
     if kind == "scale":
         artifact, count = chance.choice(sorted(counts(cluster).items()))
-        fewest = max(FEWEST, minimum(cluster, artifact))
-        possible = set(range(fewest, len(cluster.members) + 1)) - {count}
+        possible = set(range(FEWEST, len(cluster.members) + 1)) - {count}
         scale(run, artifact, chance.choice(sorted(possible) or [count]))
     elif kind == "deploy":
         deploy_next_version(run)
@@ -78,10 +76,8 @@ def play(run: Run, kind: str, chance: random.Random) -> None:
 
 
 def fit_into(run: Run, members: int) -> None:
-    """Lower the counts as remove_node would ask. Only the blueprint lowers a minimum."""
+    """Lower the counts that the remaining members cannot run."""
     cluster = run.cluster
-    if any(minimum(cluster, artifact) > members for artifact in counts(cluster)):
-        run.play("scale_slices", *extra_vars(aether_blueprint=cluster.deployed.file))
     for artifact in counts(cluster):
         if counts(cluster)[artifact] > members:
             scale(run, artifact, members)

@@ -184,8 +184,14 @@ def extra_vars(**values: object) -> tuple[str, str]:
     return "-e", json.dumps(values, default=str)
 
 
-def deploy_options(application: Application) -> tuple[str, str]:
-    return extra_vars(aether_blueprint=application.file, aether_jars=application.folders)
+def deploy_options(application: Application, consents: bool = True) -> tuple[str, str]:
+    """``consents``: allow all that deploy refuses to risk, so that a scenario can measure it."""
+    risks = ["lost_messages", "no_check_path", "small_heap"] if consents else []
+    return extra_vars(
+        aether_blueprint=application.file,
+        aether_jars=application.folders,
+        aether_deploy_allow=risks,
+    )
 
 
 def counts(cluster: Cluster) -> dict[str, int]:
@@ -193,7 +199,7 @@ def counts(cluster: Cluster) -> dict[str, int]:
 
 
 def minimum(cluster: Cluster, artifact: str) -> int:
-    """The autoscaler may have raised it, and scale_slices refuses to go below it."""
+    """Return the minimum that Aether shows. Its own API refuses to go below it."""
     slices = cluster.lab.get(first_host(cluster), "/api/slices")["slices"]
     return next(entry["minInstances"] for entry in slices if entry["artifact"] == artifact)
 

@@ -104,6 +104,7 @@ def deploy(
     values = {
         "aether_blueprint": str(application.file),
         "aether_jars": [*map(str, application.folders)],
+        "aether_deploy_allow": ["lost_messages", "no_check_path", "small_heap"],
     }
     values |= {"aether_check_path": route} if route else {}
     is_served = route and not failure(members[0], "GET", route)

@@ -68,7 +68,7 @@ def smallest_bad_version(cluster: Cluster) -> None:
     what = "`deploy` of a version that answers 500: refused, then allowed and rolled back"
     with serving(cluster, 3, any_ids=True):
         failing = chosen(cluster).version(FAILING_VERSION, cluster.lab.folder, can_insert=False)
-        options = deploy_options(failing)
+        options = deploy_options(failing, consents=False)
         consent = extra_vars(
             aether_check_path=cluster.settings.topics[0].request("check").path,
             aether_deploy_allow=["lost_messages"],
