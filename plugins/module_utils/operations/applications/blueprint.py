@@ -21,6 +21,7 @@ from ...cluster.blueprints import (
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
 from ..session import Session, common_result
 from ..via_leader import bad_input
+from .blueprint_limits import past_limits
 from .count_plan import count_members, plan_counts, rule_of, with_ruled_counts
 from .counts import apply_exactly
 from .jars import Jars, provide_jars, unlisted_members
@@ -188,6 +189,7 @@ def plan_change(params: Options, session: Session, blueprint: Blueprint | None) 
         plan = plan_blueprint(session, successor, policy, documents)
     if rule:  # else lower counts are just what the task asks for
         plan = replace(plan, remarks=(*plan.remarks, *of_counts))
+    plan = replace(plan, refusals=(*plan.refusals, *past_limits(session, plan)))
     if plan.refusals or not plan.applies:
         return plan
     return with_predictions(session, plan, params["allow"])

@@ -22,10 +22,11 @@ from ...cluster.migrations import Schema, earlier_baselines, pending, still_migr
 from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
-from ...host.jars.slice_jar import BlueprintJar, UnfitJar
+from ...host.jars.slice_jar import BlueprintJar
 from ..route_security import refused_overrides
 from ..session import Session
 from ..via_leader import ask, bad_input
+from .blueprint_limits import past_limits
 from .build import read_build
 from .count_plan import rule_of, with_ruled_counts
 from .jar_plan import plan_jars
@@ -68,9 +69,6 @@ def plan_deployment(params: Options, session: Session) -> Deployment:
     """
     try:
         return _plan(params, session)
-    except UnfitJar as error:
-        message = f"{params['src']}, or a JAR of its slices, {error}."
-        raise AetherError("bad_input", message) from error
     except EndpointTrouble as error:
         raise AetherError("no_member_answers", error.trouble.text) from error
 
@@ -88,7 +86,7 @@ def _plan(params: Options, session: Session) -> Deployment:
     leftovers = session.slice_rules.leftovers(documents, blueprint)
     plan = _plan_slices(session, blueprint, policy, documents, leftovers)
     jars = Jars(session, look)
-    jar_plan = plan_jars(jars, build, folders)
+    jar_plan = plan_jars(jars, build)
     manifests = {manifest.artifact: manifest for manifest in jar_plan.manifests}
     settings = _read_settings(session)
     schemas = ask(session, session.dialect.schemas)
@@ -102,6 +100,7 @@ def _plan(params: Options, session: Session) -> Deployment:
     # A finding refuses the deployment, unless it is a warning or the user allows it.
     findings = [
         *plan.refusals,
+        *past_limits(session, plan),
         *jar_plan.findings,
         *refused_overrides(session, build.blueprint),
         *session.slice_rules.unmet_needs(needs, jars),
@@ -109,6 +108,8 @@ def _plan(params: Options, session: Session) -> Deployment:
         *earlier_baselines(files if migrations else (), schemas, sent),
         *with_safeguards(predicted, plan, jars, params),
     ]
+    if build.jar and migrations:
+        findings += jars.too_large(build.jar.path.name, build.jar.size)
     if jar_plan.copies or migrations or plan.changes:
         findings += unlisted_members(session)
     refusals, allowed = refusals_and_warnings(findings, _allowed_predictions(params))

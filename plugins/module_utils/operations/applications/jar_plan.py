@@ -28,7 +28,7 @@ class JarPlan:
     remarks: Sequence[str] = ()
 
 
-def plan_jars(jars: Jars, build: Build, folders: Sequence[Path]) -> JarPlan:
+def plan_jars(jars: Jars, build: Build) -> JarPlan:
     """Plan the slices of a build, those that they call, and their libraries."""
     running = jars.session.last.layout.targets
     slices = _merged(list(_plan_slices(jars, build, running)))

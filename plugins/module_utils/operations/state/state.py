@@ -31,6 +31,7 @@ from ...cluster.count_rule import CountRule
 from ...cluster.look import Look
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
+from ...cluster.stored_limits import too_many_settings
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits, held_slices, with_held_up_to
@@ -348,6 +349,7 @@ class Restore:
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
         refusals += self._too_few_instances(steps)
+        refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
             text = "The API hides the value of %s. Give it in aether_overrides."
@@ -356,6 +358,13 @@ class Restore:
         if refusals:
             raise refused(refusals)
         return steps
+
+    def _too_many_overrides(self) -> list[Finding]:
+        """Refuse what the cluster or the user adds past a limit. The saved state alone may be."""
+        present = self.now.state.overrides
+        restored = self.saved.state.overrides
+        together = too_many_settings({**present, **restored}, present, restored)
+        return together or too_many_settings(self.params["overrides"], {})
 
     def _too_few_instances(self, steps: Sequence[Step]) -> list[Finding]:
         """Of the blueprints that these steps apply, if the cluster refuses one of them, too."""
