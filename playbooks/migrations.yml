@@ -17,8 +17,8 @@
   timeout: 0
   gather_facts: false
   vars:
-    aether__retry: "{{ aether_migration_retry | default(retry | default(''), true) }}"
-    aether__baseline: "{{ aether_migration_baseline | default(baseline | default(''), true) }}"
+    aether__retry: "{{ aether_migration_retry | default('', true) }}"
+    aether__baseline: "{{ aether_migration_baseline | default('', true) }}"
     aether__repairs: "{{ (aether__retry ~ aether__baseline) | length > 0 }}"
   tasks:
     - name: Take the cluster's lock
@@ -32,7 +32,7 @@
     - name: Look at the migrations, or repair one
       pragmatica.aether.aether_application:
         # An inventory may have a version of something else.
-        version: "{{ aether_migration_version | default(version | default(omit)) if aether__baseline else omit }}"
+        version: "{{ aether_migration_version | default(omit) if aether__baseline else omit }}"
         retry: "{{ lookup('pragmatica.aether._variable', 'aether_migration_retry') }}"
         baseline: "{{ lookup('pragmatica.aether._variable', 'aether_migration_baseline') }}"
         timeout: "{{ lookup('pragmatica.aether._variable', 'aether_migration_timeout') }}"

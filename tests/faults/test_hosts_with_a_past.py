@@ -86,7 +86,7 @@ def test_a_keeper_is_not_downgraded_in_silence_nor_below_its_state(lab):
     config = "/etc/aether-keeper/keeper.json"
     for host in ("n1", "n2"):
         shell(lab, host, f"""sed -i 's/"collection": "[^"]*"/"collection": "99.0.0"/' {config}""")
-    shell(lab, "n2", """sed -i 's/"format": 1/"format": 99/' /var/lib/aether-state/*/manifest*""")
+    shell(lab, "n2", """sed -i 's/"format": 3/"format": 99/' /var/lib/aether-state/*/manifest*""")
     refused = lab.play("site", THREE, ok=False)
     assert "[newer_release]" in refused.text and refused.changed == 0, refused.tail()
     text = lab.play("keeper", THREE, ok=False).text

@@ -39,7 +39,7 @@ from .layout import MANIFEST, STATE
 from .lineage import Version
 from .state import State, as_data, dormant, from_data
 
-FORMAT = 3  # the newest; see _format_of
+FORMAT = 3  # 2 added the overrides of single nodes, and 3 the paused tasks
 PART = ".part"
 MANIFEST_FORM = {
     "cluster": str,
@@ -141,14 +141,7 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
         str(path.relative_to(folder)): {"sha256": _checksum(path), "size": path.stat().st_size}
         for path in Path(folder).rglob("*.*")
     }
-    stored.write(Path(folder, MANIFEST), {**about, "format": _format_of(state), "files": files})
-
-
-def _format_of(state: State) -> int:
-    """The oldest format that holds all of the state, so that earlier releases can open it."""
-    if state.pauses:
-        return 3
-    return 2 if any(key.startswith("node/") for key in state.overrides) else 1
+    stored.write(Path(folder, MANIFEST), {**about, "format": FORMAT, "files": files})
 
 
 def read(path: str, is_new: bool = False) -> Saved:

@@ -133,7 +133,7 @@ def as_data(state: State) -> dict[str, Any]:
                 "id": b.id,
                 "slices": [part._asdict() for part in b.slices],
                 "dependencies": list(b.dependencies),
-                "further": [],  # earlier releases need it
+                "further": [],  # part of the checksum of every saved state
             }
             for b in state.blueprints
         ],

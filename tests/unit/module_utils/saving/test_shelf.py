@@ -143,7 +143,7 @@ def test_states_without_their_jars_do_not_push_out_the_last_complete_one(tmp_pat
 
 def give_a_newer_format(folder, number):
     manifest = next(folder.glob(f"*-{number}")) / "manifest.json"
-    manifest.write_text(manifest.read_text().replace('"format": 1', '"format": 99'))
+    manifest.write_text(manifest.read_text().replace('"format": 3', '"format": 99'))
 
 
 @pytest.mark.parametrize("number", [2, 3], ids=["behind a damaged one", "the newest"])

@@ -105,7 +105,6 @@ def test_a_cluster_that_is_well(exporter, three):
     assert numbers.names() <= {
         *exporter.metrics.METRICS,
         *exporter.metrics.COUNTERS,
-        *exporter.metrics.FORMER,
     }
     assert {n for n in exporter.metrics.METRICS if n not in numbers.names()} == {
         "aether_cpu_usage_ratio",

@@ -107,7 +107,7 @@ def test_an_interrupted_full_restart_of_each_release_continues(cluster, tmp_path
     place = dict(directory=str(path.parent), temporary=True, folder=str(folder))
     found = run(state_info, cluster, hosts=hosts, **place)
     assert found["path"] == found["unfinished"] == str(path if is_first else folder / path.name)
-    assert found["phase"] and found["saved"][0]["voters"] == cluster.ids
+    assert found["phase"] and found["saved"][0]["ids"] == cluster.ids
     if not is_first:
         assert found["fetch_from"] == "host-n1"
         packed = saved.pack(str(path), str(tmp_path))
