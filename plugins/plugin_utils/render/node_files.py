@@ -28,6 +28,7 @@ from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.shared_file import with_lines
 from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
 from ..credentials.node_tls import has_tls_files, tls_texts
+from ..inventory.app_access import has_keys
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart
 from ..inventory.variables import Variables, value_of
@@ -65,7 +66,7 @@ class NodeFiles:
         if self["tls"]:
             own["tls.auto_generate"] = True
         self.wanted = merge_hash(self["config"], self["host_config"])
-        self.has_keys = bool(self["api_keys"] or "AETHER_API_KEYS" in self["extra_env"])
+        self.has_keys = has_keys(variables)
         self.configuration = self.kind.configuration(self, own)
         configured = {**self.configuration.environment, **self["extra_env"]}
         self.environment = self.kind.environment(self, configured)
@@ -86,8 +87,9 @@ class NodeFiles:
             more = {"seconds": self["lock_seconds"], "path": self["lock_path"]}
             found["lock"] = {**self.step.lock, **more}
         if self.step.action == "stop":
-            purge = self["purge"] and not self.step.stays_member
-            return {**found, "enabled": False, "absent": [], "purge": purge}
+            leaves = not self.step.stays_member
+            found.update(enabled=False, absent=[], remove_secrets=leaves)
+            return {**found, "purge": self["purge"] and leaves}
         fence = self.unit_path + ".d/replaced.conf"
         found.update(enabled=self.kind.RETURNS, files=self.files(), absent=[fence])
         return taking_over(found, self.step.adoption) if self.step.adoption else found

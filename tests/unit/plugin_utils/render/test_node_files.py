@@ -74,6 +74,7 @@ def test_a_node_that_leaves_keeps_its_files_unless_they_are_purged():
     for purge in (False, True):
         service = NodeFiles({"aether_purge": purge}, MemberStep("n1", "stop")).service()
         assert service["purge"] is purge and "files" not in service
+        assert service["remove_secrets"]
 
 
 def templated(value):
