@@ -21,7 +21,16 @@ from ...host.config.config_rules import (
     port_findings,
     secret_findings,
 )
-from ...host.config.configuration import HEAD, SIZES, Configuration, Tree, configure, values
+from ...host.config.configuration import (
+    ACCESS,
+    ACCESS_IN_FILE,
+    HEAD,
+    SIZES,
+    Configuration,
+    Tree,
+    configure,
+    values,
+)
 from ...host.config.node import Membership, Setup, tls_files
 from ...host.config.startup import Facts
 from .startup import check_start
@@ -35,6 +44,11 @@ ca_path = "{0}/ca.pem"
 cert_path = "{0}/node.pem"
 key_path = "{0}/node.key"
 """
+
+
+def _own_java_options(setup: Setup) -> str:
+    in_environment = [setup["extra_env"].get(name, "") for name in JAVA_VARIABLES]
+    return " ".join(map(str, [*setup["java_options"], *in_environment]))
 
 
 class Node:
@@ -65,9 +79,7 @@ class Node:
 
     def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, object]:
         """A JVM that is out of heap hangs, unless it exits. The user's own choice stays."""
-        in_environment = [setup["extra_env"].get(name, "") for name in JAVA_VARIABLES]
-        own_options = " ".join(map(str, [*setup["java_options"], *in_environment]))
-        has_chosen = re.search(r"-XX:[+-]ExitOnOutOfMemoryError", own_options)
+        has_chosen = re.search(r"-XX:[+-]ExitOnOutOfMemoryError", _own_java_options(setup))
         return {"has_own_out_of_heap_option": bool(has_chosen)}
 
     def port_arguments(self, setup: Setup) -> list[str]:
@@ -85,6 +97,9 @@ class Node:
     def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
         yield from self.secret_findings(setup, setup["tls_own_ca"], tls_files(setup))
         yield from port_findings(setup, setup.nodes)
+        # GET /api/config would show them, and so hide that protected routes are open.
+        if any(f"-Daether.{name}=" in _own_java_options(setup) for name in ACCESS):
+            yield f"aether_java_options: {ACCESS_IN_FILE}"
         # Another number replaces that of the members in every majority (docs/product.md 2).
         in_file, count = dict(values(setup.wanted)).get("cluster.core_max"), len(members.names)
         core_max = (in_file, setup["extra_env"].get("CORE_MAX"))

@@ -19,6 +19,7 @@ from ...cluster.blueprints import (
     read_for,
 )
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
+from ..route_security import refused_overrides
 from ..session import Session, common_result
 from ..via_leader import bad_input
 from .blueprint_limits import past_limits
@@ -37,7 +38,7 @@ from .planning import (
     validate,
     validate_with_jars,
 )
-from .predictions import PREDICTIONS, predict, read_manifests, refusals_and_warnings
+from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
 from .released import Record, read_documents
 from .results import blueprint_result
 from .rollback import carry_out_or_roll_back
@@ -61,7 +62,7 @@ ARGUMENT_SPEC: Data = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "validate_only": {"type": "bool", "default": False},
     "prune": {"type": "bool", "default": False},
-    "allow": {"type": "list", "elements": "str", "choices": list(PREDICTIONS), "default": []},
+    "allow": ALLOW_SPEC,
     "allow_downtime": {"type": "bool", "default": False},
     "allow_lost_routes": {"type": "bool", "default": False},
     "allow_swap": {"type": "bool", "default": False},
@@ -104,6 +105,9 @@ def run(params: Options, session: Session) -> Data:
     blueprint, remarks = read_options(params, session)
     lack = "does not accept whole blueprints. Scale each slice with 'artifact'."
     session.require(params["artifact"] or session.dialect.CAN_APPLY, lack)
+    refusals = refused_overrides(session, blueprint) if blueprint else []
+    if refusals and params["state"] == "present":
+        raise refused(refusals)
     if params["validate_only"]:
         look = session.observe()
         errors, warnings = validate(session, blueprint) if blueprint else ([], [])

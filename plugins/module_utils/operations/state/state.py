@@ -29,9 +29,12 @@ from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.count_rule import CountRule
 from ...cluster.look import Look
+from ...cluster.open_routes import opened_by_slices
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
 from ...cluster.stored_limits import too_many_settings
+from ...host.jars.archive import UnfitJar
+from ...host.jars.slice_jar import read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits, held_slices, with_held_up_to
@@ -42,6 +45,7 @@ from ...saving.tasks import Task
 from ..applications.count_plan import count_members, plan_counts
 from ..applications.jars import Jars, unlisted_members
 from ..best_effort import best_effort
+from ..route_security import public_members
 from ..routes import read_routing
 from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
@@ -349,6 +353,7 @@ class Restore:
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
         refusals += self._too_few_instances(steps)
+        refusals += self._opened_routes(steps)
         refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
@@ -376,6 +381,24 @@ class Restore:
         texts = (self.saved.text(blueprint.id) for blueprint in blueprints)
         is_refused = found and any(ask(self.session, dialect.validate, text)[0] for text in texts)
         return found if is_refused else []
+
+    def _opened_routes(self, steps: Sequence[Step]) -> list[Finding]:
+        """Refuse slices with protected routes that everybody could use in this cluster."""
+        slices = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
+        members = public_members(self.session) if slices else []
+        if not members:
+            return []
+        jars = Jars(self.session, self.session.last)
+        manifests = {}
+        for artifact in slices:
+            with suppress(UnfitJar):  # also one that is nowhere
+                manifests[artifact] = read_slice(
+                    self.saved.jars.get(artifact) or jars.read(artifact)
+                )
+        routes = [route for manifest in manifests.values() for route in manifest.routes]
+        # A missing JAR alone must not keep a cluster that has restarted from its own state.
+        is_own_state = self.params["keep_newer"] or self.params["since"]
+        return opened_by_slices(routes, members, () if is_own_state else slices - manifests.keys())
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""
