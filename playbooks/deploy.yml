@@ -45,7 +45,7 @@
         refuse_standby: "{{ not aether_allow_standby | default(false) | bool }}"
       become: true
       any_errors_fatal: true
-      vars: {aether__if_reachable: true}
+      vars: {aether__if_reachable: true, aether__checks_identity: true}
       register: aether__before_deploy
 
     - name: Finish or undo an interrupted drain
@@ -92,6 +92,11 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml
+
+    - name: Check that the keepers save the change
+      ansible.builtin.import_tasks: tasks/check_saved.yml
+      vars:
+        aether__outcome: "{{ aether__release }}"
 
     - name: Show the outcome, and fail if the new version does not run
       ansible.builtin.assert:

@@ -64,3 +64,8 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml
+
+    - name: Check that the keepers save the change
+      ansible.builtin.import_tasks: tasks/check_saved.yml
+      vars:
+        aether__outcome: "{{ aether__set }}"
