@@ -39,6 +39,7 @@ FORM = {
     "damaged": ([str],),
     "confirmed_seconds_ago": (float,),
     "trouble": (bool,),
+    "cannot_copy": (bool,),
     "short_interval": (bool,),
     "endpoints": ([str],),
     "locked": (bool,),
@@ -68,6 +69,7 @@ class Report:
     ``run`` of each member when the cluster last showed the newest state.
     ``unreadable``: sentences about its newest states that are damaged. Only an inspection has them.
     ``holds_back_counts``: the cluster has temporary counts, which it does not save.
+    ``cannot_copy``: its last copy to another site has failed.
     """
 
     versions: tuple[Version, ...] = ()
@@ -88,6 +90,7 @@ class Report:
     confirmed_runs: Mapping[str, str] = field(default_factory=dict)
     unreadable: tuple[str, ...] = ()
     holds_back_counts: bool = False
+    cannot_copy: bool = False
 
     @cached_property
     def heads(self) -> tuple[Copy, ...]:
@@ -151,6 +154,7 @@ def report_from(data: Any) -> Report | None:
         generation=data.get("generation") or "",
         standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
         endpoints=tuple((data.get("endpoints") or ())[:MOST]),
+        cannot_copy=bool(data.get("cannot_copy")),
         is_locked=bool(data.get("locked")),
         leaving=tuple((data.get("leaving") or ())[:MOST]),
         cpu_limit=max(data.get("cpu_limit") or 0, 0) or None,

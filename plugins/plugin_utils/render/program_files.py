@@ -19,7 +19,7 @@ from ...module_utils.basics.errors import Data
 from ...module_utils.host.installed.written_files import pack
 from ...module_utils.host.notes.maintenance import MARK
 from ...module_utils.host.states.state_folder import checked_folder
-from ...module_utils.host.system.systemd import plain_value
+from ...module_utils.host.system.systemd import PLAIN
 from ..collection_version import collection_version
 from ..hosts.disks import jar_folder_of
 from ..inventory.cluster import Member
@@ -97,13 +97,14 @@ def keeper_files(
 
     service, node = of("keeper_service_name"), of("service_name")
     folder, copy, program = of("keeper_dir"), of("state_copy"), "/opt/" + service
-    copy_command = copy if " " in copy else ""  # its arguments may have a password
+    # Only the host can tell a folder with a blank from a command, which may have a password.
+    hidden_copy = "" if PLAIN.fullmatch(copy) else copy
     config = {
         "member": me,
         "collection": collection_version(),
         "cluster": of("cluster_name"),
         "folder": folder,
-        "copy": "" if copy_command else copy,
+        "copy": "" if hidden_copy else copy,
         "jars": jar_folder_of(variables),
         "data": of("data_dir"),
         "user": of("user"),
@@ -124,17 +125,17 @@ def keeper_files(
     own_secrets = secrets(
         AETHER_API_KEY=of("keeper_api_key"),
         AETHER_CLUSTER_SECRET=secret,
-        AETHER_STATE_COPY=" ".join(copy_command.splitlines()),
+        AETHER_STATE_COPY=" ".join(hidden_copy.splitlines()),
         **{MINTED: for_a_host(secret, KEEPERS_LIFE) if secret and uses_tls else ""},
     )
-    copy_path = plain_value(copy.split()[0], "aether_state_copy") if copy.startswith("/") else ""
     needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
     needs_config_dir = any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed)
     unit_text = unit(
         "aether_keeper/templates/keeper.service.j2",
         variables,
         state_folder=checked_folder(folder),
-        copy_path=copy_path,
+        copy_path=config["copy"] if copy.startswith("/") else "",
+        needs_copy_link=hidden_copy.startswith("/"),
         needs_config_dir=needs_config_dir,
         node_stop_timeout=of("stop_timeout"),
     )

@@ -36,7 +36,8 @@ def report(host: Host) -> dict[str, Any]:
         "generation": host.generation,
         "confirmed_seconds_ago": found.confirmed,
         "holds_back_counts": found.holds_back_counts,
-        "trouble": host.has_trouble or host.cannot_copy,
+        "trouble": host.has_trouble,
+        "cannot_copy": host.cannot_copy,
         # What booting.py has noted about the start of the node.
         "short_interval": "=" in read_text(host.config.start_environment),
         # With these, the exporter follows a change of members.
