@@ -44,7 +44,8 @@
         allow: "{{ lookup('pragmatica.aether._variable', 'aether_state_allow') }}"
       vars:
         aether__directory: "{{ aether_state_dir | default(aether__inventory.job.state_dir | default('~/aether-state')) }}"
-        aether__new_path: "{{ aether__directory }}/{{ aether__name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
+        aether__new_path: "{{ aether__directory }}/{{ aether__folder_name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
+        aether__folder_name: "{{ aether__name | string | regex_replace('[^A-Za-z0-9_.-]', '_') }}"
         aether__name: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
       run_once: true
       register: aether__saved

@@ -25,6 +25,7 @@ from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.jobs import job_of
+from ..plugin_utils.inventory.paths import refuse_inside_collection
 from ..plugin_utils.inventory.variables import Variables, refusing, value_of
 from ..plugin_utils.plain import plain
 from ..plugin_utils.render.rehearsal import Rehearsal
@@ -54,6 +55,7 @@ class ActionModule(ActionBase):
         job = job_of(variables)
         folder = os.path.expanduser(given.get("directory") or job.place_of("aether-support"))
         name, api = _release_of(jar, variables)
+        refuse_inside_collection(folder)
         wrong = why_not_writable(folder, mode=0o700)
         if wrong:
             text = "The controller cannot write to %s: %s. Set aether_bundle_dir."

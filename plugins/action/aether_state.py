@@ -18,6 +18,7 @@ from ..plugin_utils.hosts.jar_transfer import CarriedJars
 from ..plugin_utils.hosts.state_copies import from_hosts, kept_for_later
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.jobs import job_of
+from ..plugin_utils.inventory.paths import refuse_inside_collection
 from ..plugin_utils.inventory.variables import as_list
 from ..plugin_utils.operation_action import OperationAction
 
@@ -31,6 +32,8 @@ class ActionModule(OperationAction):
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         """Fetch a state that the controller lacks, if a job has left a copy on the hosts."""
         path = arguments.get("path")
+        if path and _state(arguments) in ("saved", "fetched"):
+            refuse_inside_collection(str(path))
         if _state(arguments) != "restored" or self.is_sent or self.disks is None:
             return arguments
         if not path or os.path.lexists(os.path.expanduser(path)):

@@ -8,9 +8,16 @@ from __future__ import annotations
 
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.hosts_action import HostsAction
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.paths import refuse_inside_collection
 
 
 class ActionModule(HostsAction):
+    def prepared(self, arguments: Data, inventory: Inventory) -> Data:
+        if arguments.get("directory") and arguments.get("temporary"):  # a full restart is planned
+            refuse_inside_collection(str(arguments["directory"]))
+        return super().prepared(arguments, inventory)
+
     def files_to_read(self, arguments: Data) -> list[str]:
         files = super().files_to_read(arguments)
         if arguments.get("path"):

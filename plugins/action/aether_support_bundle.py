@@ -32,6 +32,7 @@ from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.known_secrets import known_secrets
+from ..plugin_utils.inventory.paths import refuse_inside_collection
 from ..plugin_utils.plain import plain
 from ..plugin_utils.report.change_report import why_not_writable
 from ..plugin_utils.run_state import HostResults
@@ -43,6 +44,7 @@ class ActionModule(HostsAction):
         inventory = Inventory(task_vars, self._templar.template)
         job = job_of(inventory.here)
         folder = os.path.expanduser(given.get("directory") or job.place_of("aether-support"))
+        refuse_inside_collection(folder)
         wrong = "" if check_mode else why_not_writable(folder, mode=0o700)
         if wrong:
             text = "The controller cannot write to %s: %s. Set aether_bundle_dir."

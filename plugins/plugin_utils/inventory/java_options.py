@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from typing import Any
 
@@ -13,14 +14,16 @@ from ...module_utils.api.redaction import is_secret_option
 
 # The next word belongs to these, as to each option that begins with -- and has no "=".
 WITH_A_VALUE = ("-cp", "-classpath", "-p", "-m")
+# Quotes around a whole option, or around its whole value. They only keep blanks together.
+QUOTED = re.compile(r"""(?<!\S)(-[^\s='"\\]*[=:])?('[^']*'|"([^"\\]|\\[^"\\])*")(?!\S)""")
 
 
 def java_options(value: Any) -> list[str]:
     """Each option as an argument of its own. Raises ValueError if one is no option."""
     if isinstance(value, list):
-        words = [word for entry in value for word in _arguments(str(entry).strip()) if word]
+        words = [word for entry in value for word in _arguments(str(entry).lstrip()) if word]
     else:
-        words = shlex.split(str(value))
+        words = _split(str(value))
     for number, (before, word) in enumerate(zip(["", *words], words), 1):
         takes_it = before in WITH_A_VALUE or before.startswith("--") and "=" not in before
         if not takes_it and not word.startswith(("-", "@")):  # it may be a secret
@@ -53,4 +56,16 @@ def _arguments(entry: str) -> list[str]:
     """An entry is one argument, unless Java could not read it, as "-Xms64m -Xss1m"."""
     first = entry.partition(" ")[0]
     is_one = "=" in first or ":/" in first or not first.startswith(("-", "@"))
-    return [entry] if is_one else shlex.split(entry)
+    if not is_one:
+        return _split(entry)
+    return [entry if entry.startswith("-D") else entry.rstrip()]
+
+
+def _split(text: str) -> list[str]:
+    """Split a string into its options. Raises ValueError if one would lose a character."""
+    if re.search(r"""['"\\]""", QUOTED.sub("", text)):
+        raise ValueError(
+            "A string of several options would lose its backslashes, or the quotes inside of a"
+            " value. Write a list, with one option in each entry"
+        )
+    return shlex.split(text)

@@ -49,3 +49,16 @@ def checksum(text: str) -> str:
     if len(found) != 1:
         raise ValueError("Use the 64 hexadecimal digits of one sha256")
     return str(found.pop())
+
+
+def strings(values: dict[str, Any]) -> dict[str, str]:
+    """Return a dictionary's values as YAML writes them. Raises ValueError for a structure."""
+    return {name: _string(name, value) for name, value in values.items()}
+
+
+def _string(name: str, value: Any) -> str:
+    if isinstance(value, (list, dict)):
+        raise ValueError(f"Its entry {name} is a list or a dictionary. Put quotes around the value")
+    if isinstance(value, bool):
+        return str(value).lower()
+    return "" if value is None else str(value)

@@ -4,7 +4,7 @@
 ---
 - name: Create the folder for downloads
   ansible.builtin.file:
-    path: "{{ aether_download_dir }}"
+    path: "{{ aether_download_dir | expanduser | realpath }}"
     state: directory
     mode: "0755"
   changed_when: false

@@ -11,7 +11,7 @@ aether__user_group: "{{ lookup('pragmatica.aether._variable', 'aether_user_group
 aether__host_group: "{{ (aether__host | default({})).default_group | default('aether') }}"
 # The checksum names the release on the hosts, because two builds may have one version (docs/product.md 1).
 aether__sha256: "{{ aether__jar | pragmatica.aether.jar_checksum(aether__jar_url, aether__jar_sha256) }}"
-aether__downloaded: "{{ aether_download_dir }}/aether-node-{{ aether__wanted_release }}.jar"
+aether__downloaded: "{{ aether_download_dir | expanduser | realpath }}/aether-node-{{ aether__wanted_release }}.jar"
 aether__local_jar: "{{ aether__downloaded if aether__jar_url else aether__jar | expanduser | realpath }}"
 aether__release_dir: "{{ aether_install_dir }}/releases/{{ aether__wanted_release }}"
 aether__release_jar: "{{ aether__release_dir }}/aether-node.jar"

@@ -10,7 +10,7 @@
     flat: true
   vars: &folders
     aether__release_folder: "{{ aether_install_dir }}/releases/{{ aether__host_plan.release }}"
-    aether__fetched_folder: "{{ aether_download_dir | expanduser }}/{{ aether__host_plan.release }}"
+    aether__fetched_folder: "{{ aether_download_dir | expanduser | realpath }}/{{ aether__host_plan.release }}"
   become: false
   delegate_to: "{{ aether__host_plan.release_from or inventory_hostname }}"
   throttle: 1  # several hosts may fetch the same file

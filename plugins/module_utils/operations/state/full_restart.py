@@ -19,6 +19,7 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
 from ...cluster.host import read_hosts
 from ...saving import restart_journal, saved
+from ...saving.layout import folder_name
 from ..session import Session
 from .gathered import Gathered
 
@@ -27,7 +28,7 @@ def place(params: Options, session: Session) -> Data:
     """Where it is on the controller, that of an interrupted restart or of a new one."""
     found, phase, host = saved.listing(params["directory"]), "", ""
     folder = session.folder if params["temporary"] and session.folder else params["directory"]
-    name = "%s-%s" % (params["cluster"], stamp())
+    name = f"{folder_name(params['cluster'])}-{stamp()}"
     known = restart_journal.interrupted(read_hosts(params["hosts"]))
     left = restart_journal.interrupted_here(found, [e.url for e in session.endpoints])
     if known is not None:
