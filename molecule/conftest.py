@@ -7,8 +7,15 @@
 from __future__ import annotations
 
 import json
+import os
+import sys
+from pathlib import Path
 
 import pytest
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "sandbox"))
+from hosts import Pool  # noqa: E402
+from strangers import reached_from  # noqa: E402
 
 
 class Member:
@@ -24,6 +31,10 @@ class Member:
         """The HTTP status of a GET on the application's port."""
         url = f"http://127.0.0.1:8070{path}"
         return int(self.host.check_output("curl -so /dev/null -w %s %s", "%{http_code}", url))
+
+    def ports_open_to(self, source):
+        """Name the node's ports that another host of the scenario reaches."""
+        return reached_from(Pool("mol-" + os.environ["MOLECULE_SCENARIO_NAME"]), source, self.name)
 
     def slices(self):
         """{artifact: states of its instances}."""

@@ -20,6 +20,11 @@
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
+    - name: Shut out the hosts that a change has removed
+      pragmatica.aether._aether_firewall:
+        phase: at_end
+      run_once: true
+
     - name: Verify the cluster
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_verify

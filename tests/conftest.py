@@ -28,7 +28,7 @@ def link(place, target):
 def make_importable():
     link(COLLECTIONS / "ansible_collections" / "pragmatica" / "aether", ROOT)
     link(ROOT / ".dev" / "programs" / "aether", ROOT / "plugins" / "module_utils")  # for the type checker
-    folders = ("contract", "tree", "plays", "faults", "gates", "sandbox", "sandbox/node", "tools")
+    folders = ("contract", "tree", "plays", "faults", "gates", "sandbox", "sandbox/compiled", "sandbox/node", "tools")
     for path in (COLLECTIONS, ROOT / "tests", *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:
             sys.path.insert(0, str(path))
@@ -58,6 +58,7 @@ def pytest_xdist_auto_num_workers(config):
 
 
 def pytest_configure(config):
+    import no_filter_here  # noqa: F401
     from compiled_code import keep_compiled_code
 
     keep_compiled_code()

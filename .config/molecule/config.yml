@@ -37,6 +37,8 @@ provisioner:
       aether_nodes:
         aether_jar: "{{ '${AETHER_SANDBOX_JAR}' or molecule_ephemeral_directory ~ '/aether-node.jar' }}"
         aether_heap: 128m
+        # Only the witness of tests/scenarios is admitted. The playbooks go through ssh.
+        aether_management_from: ["{{ ansible_host.rpartition('.')[0] }}.2"]
         aether_allow_overload: true  # the hosts of the sandbox share this machine's processors
 verifier:
   name: testinfra

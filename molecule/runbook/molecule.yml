@@ -14,6 +14,8 @@ platforms:
     groups: [spare]
   - name: n5
     groups: [spare]
+  - name: outside
+    groups: [strangers]
 provisioner:
   playbooks:
     side_effect: scale_up.yml  # without a default, Molecule skips the named ones, too

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.firewall.findings import filter_problems
 from ..plugin_utils.hosts.facts import check_problem, for_status
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.dispensable import why_counts_are_unusable, why_unusable
@@ -18,7 +19,11 @@ class ActionModule(OperationAction):
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         if not arguments.get("compare") or "hosts" in arguments:
             return arguments
-        hosts = plain(for_status(inventory))
+        problems = filter_problems(inventory)
+        hosts = [
+            {**host, "filter_problem": problems.get(host["host"], "")}
+            for host in plain(for_status(inventory))
+        ]
         return {"hosts": hosts, "unusable": _unusable_options(arguments, inventory), **arguments}
 
 

@@ -9,15 +9,16 @@ from __future__ import annotations
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.cluster.host import read_hosts
+from ..module_utils.cluster.host import fields_in, read_hosts
 from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
 from ..plugin_utils.credentials.proof import certificate_problems
+from ..plugin_utils.firewall.findings import lines_of_plan
 from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.facts import for_plan
 from ..plugin_utils.hosts.inventory_jar import is_needed, jar_problem, refusal_of_change
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.run_state import HostResults
+from ..plugin_utils.run_state import HostResults, RegisteredPlan
 
 WITHOUT_JAR = (
     "This run continues without the inventory's JAR, because the members keep their build."
@@ -43,6 +44,8 @@ class ActionModule(HostsAction):
         return prepared
 
     def finished(self, outcome: Data, arguments: Data, inventory: Inventory) -> Data:
+        if "hosts" not in self._task.args and "plan" in outcome:
+            outcome = _with_filter_lines(outcome, inventory)
         if not self._jar_warning:
             return outcome
         return {**outcome, "warnings": [*outcome.get("warnings", ()), self._jar_warning]}
@@ -63,3 +66,14 @@ class ActionModule(HostsAction):
         if "hosts" in arguments or not inventory.hosts:
             return None
         return HostDisks(self, inventory)
+
+
+def _with_filter_lines(outcome: Data, inventory: Inventory) -> Data:
+    """Add to the summary of an accepted plan what happens to the packet filter."""
+    plan = RegisteredPlan(outcome["plan"], **fields_in(RegisteredPlan, outcome["plan"]))
+    lines = [] if plan.refusals else lines_of_plan(inventory, plan)
+    if not lines:
+        return outcome
+    # The first line of a plan without steps says that nothing changes.
+    summary = [*lines, *plan.summary[1:]] if plan.done else [*plan.summary, *lines]
+    return {**outcome, "plan": {**plan.data, "summary": summary}}

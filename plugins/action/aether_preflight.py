@@ -15,12 +15,16 @@ from ..plugin_utils.hosts.facts import for_preflight
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.key_rotation import lockout, overridden_key
+from ..plugin_utils.inventory.variables import value_of
 from ..plugin_utils.run_state import HostResults
 
 
 class ActionModule(HostsAction):
     def hosts(self, arguments: Data, inventory: Inventory) -> list[Data]:
         hosts = for_preflight(inventory)
+        for host, variables in zip(hosts, inventory.nodes):
+            is_wrong = variables.wrong("aether_firewall")
+            host["gets_filter"] = not is_wrong and value_of("aether_firewall", variables)
         if HostResults(inventory.here).plan():  # that has judged the credentials
             return hosts
         problems = certificate_problems(self, inventory, arguments, hosts)

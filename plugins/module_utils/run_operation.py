@@ -15,21 +15,28 @@ from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from typing import Any, Callable
+from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback
 
 from .api.connection import CONNECTION_SPEC, environment_name
 from .api.redaction import query_secrets, scrubbed, to_show, without_query
 from .api.request_log import VERBOSITY, showing_requests
+from .api.routing import current_way
 from .api.untrusted import Cleaner
 from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
+from .basics.names import LOOPBACK
 from .generations.session import Session
 from .operations.ending import end_with_reader
 from .operations.session import Session as BaseSession
 
 # Their messages have the code of each reason.
 WITH_REASONS = ("bad_start", "capacity", "preflight", "quorum", "refused")
+SHUT_OUT = (
+    "No member accepts a connection from this machine, and no host can be asked by ssh. If the"
+    " nodes run, add this machine's address to aether_management_from, and run site."
+)
 SHORTEST_SECRET = 6  # as the value of a header
 
 
@@ -84,14 +91,27 @@ def run_operation(
     shown = partial(to_show, cleaner=Cleaner.of_connection(params))
     brief_progress = BriefProgress(progress) if progress else None
     show = (lambda line: brief_progress(shown(line))) if brief_progress else None
+    session = None
     try:
         if not needs_cluster(operation):
             return dict(operation.run(params, Session))
         with Session(params, check_mode, show, **more) as session, around(session):
             result = brief(shown(operation.run(params, session)))
-            return {**result, "endpoints": [str(e) for e in session.endpoints]}
+            return _with_hint({**result, "endpoints": list(map(str, session.endpoints))}, session)
     except AetherError as error:
-        return {**brief(shown(failure(error))), "failed": True}
+        return _with_hint({**brief(shown(failure(error))), "failed": True}, session)
+
+
+def _with_hint(result: Data, session: BaseSession | None) -> Data:
+    """Warn if all members refuse the connection: their packet filter looks just like that."""
+    if session is None or not session.last.views:
+        return result
+    are_down = all(view.trouble and view.trouble.kind == "down" for view in session.last.views)
+    are_here = all(LOOPBACK.fullmatch(urlsplit(e.url).hostname or "") for e in session.endpoints)
+    way = current_way()
+    if not are_down or are_here or (way and not way.lacks_hosts):
+        return result
+    return {**result, "warnings": [*result.get("warnings", ()), with_code(SHUT_OUT, "shut_out")]}
 
 
 class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]

@@ -372,6 +372,12 @@ ports_of_others:
   type: dict
   sample: {tcp: [22, 9186], udp: []}
   version_added: 0.14.0
+firewall:
+  description: The state of the packet filter, and the addresses of the host. Any version may change
+    its form.
+  returned: always
+  type: dict
+  version_added: 0.15.0
 unprivileged_port_start:
   description: The lowest port that the node's user may open.
   returned: always

@@ -85,6 +85,11 @@ clock:
       transfer time into account.
   returned: always
   type: dict
+firewall:
+  description: As M(pragmatica.aether.aether_host_info) returns it.
+  returned: always
+  type: dict
+  version_added: 0.15.0
 cores:
   description: Usable processor cores.
   returned: always
@@ -194,6 +199,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options
 from ..module_utils.basics.waiting import wait_for
+from ..module_utils.host.firewall.state import read_filter
 from ..module_utils.host.installed import service
 from ..module_utils.host.installed.belonging import node_id_of, peers_of
 from ..module_utils.host.installed.obstacles import NEEDS, OF_NODE, obstacles_of
@@ -291,6 +297,7 @@ def main() -> None:
         ports=ports + of_keeper,
         spare_port=0,
         listen_errors=errors,
+        firewall=read_filter(module, given["service"]),
         unprivileged_port_start=lowest_unprivileged_port(),
         clock={"began": began, "ended": time.time()},
     )

@@ -77,6 +77,8 @@ probes:
   description: >-
     Each of O(targets) with C(result), which is V(ok), V(refused), V(timeout),
     V(unresolved) or V(error), and C(detail), the reason, or the hosts that a listener has heard.
+    C(source) is the address from which a listener has got the test packet, and C(resolved)
+    the one that has answered. Both may be empty.
   returned: always
   type: list
   elements: dict
@@ -90,7 +92,7 @@ arrived:
 import errno
 import socket
 import time
-from typing import Any
+from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -126,15 +128,22 @@ ARGUMENT_SPEC = {
 }
 
 
-def test(target: dict[str, Any], me: str, seconds: float) -> tuple[str, str]:
-    """(result, detail) of one port of one host, within ``seconds`` after its name was looked up."""
+class Outcome(NamedTuple):
+    result: str
+    detail: str = ""
+    source: str = ""
+    resolved: str = ""
+
+
+def test(target: dict[str, Any], me: str, seconds: float) -> Outcome:
+    """Test one port of one host, within ``seconds`` after its name was looked up."""
     is_tcp, method = target["protocol"] == "tcp", target["method"]
     packet = QUIC if method == "quic" else listening.question(me, target["name"])
     kind = socket.SOCK_STREAM if is_tcp else socket.SOCK_DGRAM
     try:
         found = socket.getaddrinfo(target["address"], target["port"], type=kind)
     except socket.gaierror as error:
-        return "unresolved", error.strerror or str(error)
+        return Outcome("unresolved", error.strerror or str(error))
     family, address = found[0][0], found[0][4]
     end = time.monotonic() + seconds
     while time.monotonic() < end:
@@ -146,25 +155,26 @@ def test(target: dict[str, Any], me: str, seconds: float) -> tuple[str, str]:
                 if method != "connect":
                     connection.sendto(packet, address)
                 answer = b"" if is_tcp else connection.recv(listening.DATAGRAM)
-                return "ok", answer.partition(listening.ANSWER)[2].decode("utf-8", "replace")
+                words = answer.partition(listening.ANSWER)[2].decode("utf-8", "replace").split()
+                return Outcome("ok", " ".join(words[1:]), "".join(words[:1]), str(address[0]))
             except socket.timeout:
                 continue
             except OSError as error:
                 result = "refused" if error.errno in REJECTED else "error"
-                return result, error.strerror or str(error)
-    return "timeout", ""
+                return Outcome(result, error.strerror or str(error))
+    return Outcome("timeout")
 
 
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     targets, me, seconds = (module.params[name] for name in ("targets", "me", "seconds"))
-    silent, probes = ("unresolved", "no name server answers"), []
+    silent = Outcome("unresolved", "no name server answers")
+    probes = []
     for is_own in (False, True):  # the own listener last, because it tells who was heard
         asked = [target for target in targets if (target["host"] == me) is is_own]
         answers = ask_at_once(lambda target: test(target, me, seconds), asked, seconds + LOOKUP)
         for target, answer in zip(asked, answers):
-            result, detail = answer or silent
-            probes.append(dict(target, result=result, detail=detail))
+            probes.append({**target, **(answer or silent)._asdict()})
     module.exit_json(changed=False, probes=probes)
 
 

@@ -31,6 +31,7 @@ import many_jars  # noqa: E402
 import observe  # noqa: E402
 import preflight  # noqa: E402
 import save_state  # noqa: E402
+import through_ssh  # noqa: E402
 import unchanged  # noqa: E402
 import upgrade  # noqa: E402
 
@@ -38,6 +39,7 @@ BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
     "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state, "heap": heap,
     "graceful-restart": graceful_restart, "switchover": cluster_switchover, "exporter": exporter_poll,
+    "through-ssh": through_ssh,
     "unchanged": unchanged, "large-inputs": large_inputs, "many-jars": many_jars,
 }
 PROFILED = ("change", "graceful-restart", "switchover", "unchanged")

@@ -54,6 +54,7 @@ VARIABLES = {
     "aether_user": "root",
     "aether_user_group": "root",
     "aether_keeper": False,
+    "aether_firewall": False,  # these hosts have the network of this machine
     "aether_graceful": False,  # drains take time, so only their own tests have them
     "aether_allow_overload": True,  # the load is that of this machine
 }

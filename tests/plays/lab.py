@@ -46,11 +46,13 @@ KEPT = "/root/kept-%s.tar"  # and who the members were
 PASSPHRASE = f"words-for-the-authority-{secrets.token_hex(4)}"
 FILES = ("/etc/aether", "/etc/systemd/system/aether.service", "/opt/aether", "/var/lib/aether")
 USERS = ("/etc/passwd", "/etc/shadow", "/etc/group", "/etc/gshadow")
+FILTER_FILES = "/etc/*-firewall.nft /etc/systemd/system/*-firewall.service /etc/systemd/system/aether*.service.requires /etc/systemd/system/nftables.service.d"
 WIPE = """
+nft list tables | grep pragmatica_ | while read -r table; do nft delete $table; done
 systemctl kill --signal=KILL aether 2>/dev/null; systemctl disable --now --quiet aether 2>/dev/null
 mountpoint -q /opt/aether && umount --lazy /opt/aether
-rm -rf %s /etc/systemd/system/aether.service.d /run/aether.lock* /var/lib/aether.lock /var/lib/aether-state/full-restart && systemctl daemon-reload && systemctl reset-failed
-""" % " ".join(FILES)
+rm -rf %s %s /etc/systemd/system/aether.service.d /run/aether.lock* /var/lib/aether.lock /var/lib/aether-state/full-restart && systemctl daemon-reload && systemctl reset-failed
+""" % (" ".join(FILES), FILTER_FILES)
 NO_KEEPER = """
 systemctl disable --now --quiet aether-keeper 2>/dev/null
 rm -rf /etc/systemd/system/aether-keeper.service /etc/aether-keeper /opt/aether-keeper /var/lib/aether-state /var/lib/private/aether-state
@@ -375,7 +377,7 @@ class Lab:
         if list(hosts) not in self.formed:
             self.form(hosts)
             for host in hosts:
-                self.pool.exec(host, "tar", "-cf", kept, *FILES, *USERS)
+                self.pool.exec(host, "sh", "-c", f'tar --ignore-failed-read -cf "$@" {FILTER_FILES}', "sh", kept, *FILES, *USERS)
             self.formed.append(list(hosts))
             return
         # As if a play started the nodes: they need not wait for each other, since they start in order.

@@ -233,6 +233,7 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
         is_large = any(SCENARIOS[name] in large.SCENARIOS for name in options.scenarios)
         hosts = ids(max(large.SIZES) if is_large else 7)
         lab = stack.enter_context(kind_of_lab(options)(options.pool, hosts, folder))
+        lab.pool.add_witness()  # so the playbooks go through ssh, as they do by default
         lab.jar = options.jar.resolve()
         lab.skips_drains = False
         database = None

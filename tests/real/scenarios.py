@@ -42,6 +42,7 @@ from bad_restart import restart_refused, restart_undone
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from protected_route import protected_route
+from firewall import closed_ports
 from habits import habits, keeps
 from jump_host import behind_a_jump_host
 from migrations import hanging_migration
@@ -330,6 +331,7 @@ SCENARIOS = {
         adopt,
         keys_of_the_manual,
         protected_route,
+        closed_ports,
         form,
         blueprint,
         scale,

@@ -29,6 +29,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent))
 
 from hosts_rootfs import CACHE, PATH, SandboxError, build, ensure_machine, jar, javac, locked, require_sandbox, rootfs, run, say, ssh_key, write  # noqa: E402
 from privileges import IP_FORWARD, cgroup_root  # noqa: E402
+from witness_address import WITNESS_OCTET, send_from_witness_address  # noqa: E402
 
 __all__ = ["CACHE", "CLI", "Pool", "SandboxError", "build", "jar", "javac", "main", "pools", "rootfs", "ssh_key", "wait_for"]  # what tests and the quickstart use
 
@@ -129,6 +130,21 @@ class Pool:
 
     def ip(self, host: str) -> str:
         return "%s.%d" % (self.facts["network"], self.octet(host))
+
+    def add_witness(self) -> None:
+        """Give this process an address of its own, and let the hosts' packet filters admit only that.
+
+        The playbooks keep this machine's first address, so they have to go through ssh.
+        """
+        with self._changing() as facts:
+            facts["has_witness"] = True
+            run("ip", "addr", "replace", "%s.%d/24" % (facts["network"], WITNESS_OCTET), "dev", self.bridge())
+        send_from_witness_address()
+
+    def admitted_address(self) -> str:
+        """The address from which the tests themselves ask the management ports."""
+        facts = self.facts
+        return "%s.%d" % (facts["network"], WITNESS_OCTET if facts.get("has_witness") else 1)
 
     def bridge(self) -> str:
         return "as" + self.facts["network"].rsplit(".", 1)[1]
@@ -438,6 +454,7 @@ class Pool:
             "ansible_user": "root",
             "ansible_ssh_private_key_file": str(ssh_key()),
             "ansible_ssh_common_args": " ".join(SSH_OPTIONS),
+            "aether_management_from": [self.admitted_address()],
         }
         entries = {host: {"ansible_host": self.ip(host)} for host in (hosts or self.hosts())}
         return {"aether_nodes": {"hosts": entries, "vars": dict(common, **(variables or {}))}}

@@ -153,6 +153,7 @@ def up(options) -> None:
     pool = sandbox.Pool(POOL)
     progress.step("Start five hosts")
     print("  " + ", ".join("%s %s" % (host, facts["ip"]) for host, facts in pool.up(FIVE).items()))
+    pool.add_witness()  # the client measures on the management ports; the playbooks go through ssh
     three, five = inventories(pool, jar, bool(options.jar), options.api, secret, tls, options.release)
     release.write_text(options.release, encoding="utf-8")
     paths = prepare_application(options)

@@ -69,13 +69,15 @@ def check_runbook(pool, folder, *command, verifications):
     """A witness watches the majority from the deployment on."""
     with closing(molecule("runbook", folder, *command)) as output:
         assert any("PLAY [Build the application]" in line for line in output)
-        urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts()}
+        pool.add_witness()
+        urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts() if host != "outside"}
         baseline = ["n1", "n2", "n3"]
         with Sampler(urls, baseline=baseline, time_factor=TIME_FACTOR, patient=True) as witness:
             text = "".join(output)
     passed = re.findall(r"\d+ passed", text)
     assert len(passed) == verifications, "Molecule skips tests that it cannot find"
     assert witness.report["majority_kept"], witness.table()
+    assert "The requests go through the hosts" in text
 
 
 @pytest.mark.parametrize("scenario", ["runbook"])

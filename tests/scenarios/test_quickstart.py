@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import re
+import socket
 import ssl
 import subprocess
 from pathlib import Path
@@ -70,5 +71,9 @@ def test_from_nothing_to_five_under_traffic_and_again():
 def test_with_tls():
     output = run("bin/quickstart --tls")
     assert "5 of 5 healthy" in output and "No requests were sent" in output, output
-    assert ssl.get_server_certificate((sandbox.Pool(POOL).ip("n5"), 8080), timeout=10)
+    sandbox.Pool(POOL).add_witness()
+    with socket.create_connection((sandbox.Pool(POOL).ip("n5"), 8080), timeout=10) as connection:
+        assert (
+            ssl._create_unverified_context().wrap_socket(connection).getpeercert(binary_form=True)
+        )
     assert (HOME / "five.json").stat().st_mode & 0o077 == 0, "others can read the secret"

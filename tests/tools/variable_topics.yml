@@ -90,6 +90,8 @@
   introduction: >-
     See [TLS and API keys](tls.md).
   variables:
+    - aether_firewall
+    - aether_management_from
     - aether_api_key
     - aether_app_access
     - aether_tls

@@ -39,7 +39,7 @@ ROOMS = {
         {"system"},
         {"notes"},
         {"config"},
-        {"jars", "states"},
+        {"jars", "states", "firewall"},
         {"installed"},
         {"preflight", "adopt", "uninstall"},
     ),

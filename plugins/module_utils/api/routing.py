@@ -20,6 +20,8 @@ OUT_OF_REACH = "out_of_reach"  # the kind of a trouble that says nothing about t
 
 
 class Way(Protocol):
+    lacks_hosts: bool  # a member has refused a connection, and no host could try instead
+
     @property
     def is_direct(self) -> bool:
         """Whether another program on this machine would reach the members, too."""

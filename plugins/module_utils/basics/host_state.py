@@ -34,6 +34,7 @@ class HostState:
     other_nodes: Sequence[str] = ()
     ports_of_others: Mapping[str, Sequence[int]] = field(default_factory=dict)
     unprivileged_port_start: int = 0
+    firewall: Data = field(default_factory=dict)
     # The installed JARs
     release: str = ""
     releases: Sequence[str] = ()

@@ -27,6 +27,7 @@ STAND_IN_SUFFIX = "-former"
 # Words in a version.
 BEFORE_RELEASE = {"alpha": 0, "beta": 1, "milestone": 2, "m": 2, "rc": 3, "cr": 3, "snapshot": 4}
 SAME_AS_RELEASE = ("final", "ga", "release")
+LOOPBACK = re.compile(r"(ip6-)?localhost(\..*)?|127\..*|0\.0\.0\.0", re.I)
 
 
 def is_node_id(text: str) -> bool:

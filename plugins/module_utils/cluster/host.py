@@ -79,6 +79,7 @@ class Host:
     maintenance: str | None = None  # what rolling_reboot does here
     errors: Sequence[str] = ()  # about wrong variables
     lockout: str = ""  # why the new API keys would lock somebody out
+    filter_problem: str = ""  # for status: how its packet filter differs from the inventory
     certificate_problem: str = ""  # why its node must not start with the inventory's files
 
     @classmethod

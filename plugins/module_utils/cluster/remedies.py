@@ -138,6 +138,7 @@ REMEDIES = {
     # Hosts that differ from the inventory
     "not_ours": Remedy("adopt", on_rc4=NO_PLAY),
     "missing_jar": Remedy(SITE),
+    "firewall": Remedy(SITE),
     "former_address": A_RESTART,
     "former_addresses": Remedy(FULL_RESTART),
     "not_applied": A_RESTART,

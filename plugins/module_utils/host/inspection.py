@@ -23,6 +23,7 @@ from ..basics.host_state import HostState
 from ..basics.options import options
 from .config.sections import repositories_in
 from .disk import Disk
+from .firewall.state import read_filter
 from .installed.belonging import node_id_of, peers_of
 from .installed.booting import is_locked
 from .installed.credentials import running_credentials
@@ -193,6 +194,7 @@ def inspect_host(module: Any) -> HostState:
         standby=vars(read_note(given["install_dir"])),
         other_nodes=other_nodes(service),
         ports_of_others=ports_of_others(unit),
+        firewall=read_filter(module, service, port or UNNAMED_PORT),
         unprivileged_port_start=lowest_unprivileged_port(),
         full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
         interrupted_run=read_json(f"{given['state_dir']}/{notes.INTERRUPTED_RUN}"),

@@ -343,7 +343,8 @@ def refuse_out_of_reach(look: Look) -> None:
     if reasons and not look.answering:
         text = (
             "Nothing is known about the cluster, which may be healthy: %s. Check the network and"
-            " ssh, and whether the hosts are on."
+            " ssh, and whether the hosts are on. A machine without ssh must be in"
+            " aether_management_from."
         )
         raise AetherError("out_of_reach", text % reasons[0])
 

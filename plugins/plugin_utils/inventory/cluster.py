@@ -10,7 +10,6 @@ It reads only variables. With ``--limit``, other hosts have no gathered facts.
 from __future__ import annotations
 
 import os
-import re
 import shlex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
@@ -22,7 +21,7 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.limits import MEMBERS
-from ...module_utils.basics.names import is_host, is_node_id
+from ...module_utils.basics.names import LOOPBACK, is_host, is_node_id
 from ..plain import plain
 from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group, own_group
@@ -44,7 +43,6 @@ MEMBER_VARIABLES = (
     "aether_node_id",
     "aether_tls",
 )
-LOOPBACK = re.compile(r"(ip6-)?localhost(\..*)?|127\..*|0\.0\.0\.0", re.I)
 # Options of aether_service that are the same for every task on a host.
 SERVICE_OPTIONS = ("service", "install_dir", "cluster_port", "management_port")
 # Options of modules whose variables have other names than theirs.

@@ -21,10 +21,11 @@ from typing import Any
 from ansible.parsing.splitter import parse_kv
 
 from ...module_utils.basics.errors import with_code
+from ...module_utils.basics.names import LOOPBACK
 from ..ansible_compat.connections import LOCAL
 from ..ansible_compat.variables import raw_variables
 from . import ignored_input as check
-from .cluster import LOOPBACK, Inventory, member_of
+from .cluster import Inventory, member_of
 from .play_variables import OF_CLUSTER, OF_MEMBERS, plays_for, wishes_of
 from .variables import EMPTY, NAMES, HostVariables, options, value_of
 

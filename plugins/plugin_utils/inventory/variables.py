@@ -16,6 +16,7 @@ from collections import UserDict
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from functools import cache, wraps
+from ipaddress import ip_network
 from itertools import product
 from typing import Any, Callable
 
@@ -247,6 +248,23 @@ def _checked_command(command: str) -> str:
     return command if words else ""
 
 
+def _checked_networks(entries: list[str]) -> list[str]:
+    """Write addresses and networks in one form. A host name could stand for others tomorrow."""
+    networks = []
+    for entry in map(str, entries):
+        try:
+            network = ip_network(entry.strip())
+            if "%" in entry:  # nftables knows no zones
+                raise ValueError(entry)
+        except ValueError:
+            raise ValueError(
+                f"Use addresses such as 192.0.2.7, or networks such as 192.0.2.0/24: '{entry}' is"
+                " neither"
+            ) from None
+        networks.append(str(network.network_address if network.num_addresses == 1 else network))
+    return networks
+
+
 def _checked_keeper_dir(folder: str) -> str:
     """Keep the user's spelling, which the files of running keepers have."""
     checked_folder(folder)
@@ -287,6 +305,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
     "aether_heap": str.lower,
     "aether_jar_sha256": checksum,
     "aether_keeper_dir": _checked_keeper_dir,
+    "aether_management_from": _checked_networks,
     "aether_pause": checked_pause,
     "aether_slice_instances": _checked_counts,
     "aether_state_copy": _checked_command,

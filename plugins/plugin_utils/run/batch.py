@@ -163,7 +163,9 @@ def decided_early(batch: Batch, inventory: Inventory) -> Batch:
     if batch.needs_plan or not (batch.idle_member and results.is_just_inspected):
         return batch
     has_work = results.state.unfinished_step or compared(batch, inventory).needs_plan
-    return replace(batch, needs_nothing=not has_work)
+    is_filtered = results.state.firewall.get("is_in_order")
+    lacks_filter = value_of("aether_firewall", inventory.here) and not is_filtered
+    return replace(batch, needs_nothing=not (has_work or lacks_filter))
 
 
 def checksums(variables: HostVariables) -> dict[str, str]:

@@ -52,6 +52,7 @@ class HostPlan:
     installs: bool  # the JAR that the variables name
     prepares_for_build: str  # the members' build, which starts here although that JAR is unusable
     needs_certificates: bool
+    installs_nftables: bool
     has_node: bool  # one runs or starts here
     has_further_preparation: bool  # more than the installation
     new_hosts: Sequence[str]  # of new members, and of the successor of one that is replaced
@@ -93,6 +94,8 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     hands_over = fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced)
     takes_over = starts_node and change == "adopt" and variables.host in results.adopted_nodes
     needs_certificates = starts_node and bool(variables.get("aether_tls")) and not stays_bare
+    lacks_nft = value_of("aether_firewall", variables) and state.firewall.get("has_nft") is False
+    installs_nftables = lacks_nft and bool(state.active or state.peers or starts_node)
     further_work = (takes_over, needs_certificates, copying, not has_needrestart, hands_over)
     return HostPlan(
         cluster=cluster,
@@ -105,7 +108,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         hands_over=hands_over,
         checks_new_hosts=bool(plan.new) and not fences,
         prepares_cluster=changes_cluster or plan.copies_jars or bool(state.unfinished_step),
-        prepares_host=bool(own_steps) or fences or not has_needrestart,
+        prepares_host=bool(own_steps) or fences or installs_nftables or not has_needrestart,
         confirmation=confirmation,
         saves_or_asks=plan.anew or plan.save or asks,
         lowers_counts=bool(plan.counts_first) and is_open(variables),
@@ -119,8 +122,9 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         installs=installs and brings_jar and not lacks_jar,
         prepares_for_build=members_build,
         needs_certificates=needs_certificates,
+        installs_nftables=installs_nftables,
         has_node=state.active or starts_node,
-        has_further_preparation=any(further_work) or bool(members_build),
+        has_further_preparation=any(further_work) or bool(members_build) or installs_nftables,
         new_hosts=_hosts_of(inventory, [*plan.new, replaced]) if fences else [],
     )
 

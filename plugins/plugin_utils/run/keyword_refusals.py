@@ -11,9 +11,10 @@ from typing import Any
 
 from ansible import context
 
+from ...module_utils.basics.names import LOOPBACK
 from ..ansible_compat.connections import LOCAL
 from ..ansible_compat.keywords import play_keywords
-from ..inventory.cluster import LOOPBACK, Inventory, members_of
+from ..inventory.cluster import Inventory, members_of
 from .play_hosts import batches_of, is_order_unknown
 
 CHANGING_ROLES = ("aether_plan", "aether_roll")

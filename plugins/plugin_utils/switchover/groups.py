@@ -35,6 +35,8 @@ BUILT_WITH = (
     *("aether_overrides", "aether_release", "aether_repositories", "aether_tls", "aether_user"),
 )
 NO_REASON_TO_REBUILD = (
+    "aether_firewall",
+    "aether_management_from",
     "aether_node_id",  # the peers have it
     "aether_restart_sec",
     "aether_stop_timeout",

@@ -19,6 +19,8 @@ from urllib.parse import quote, urlsplit
 from ansible import constants as C
 from ansible.errors import AnsibleError
 
+from ...module_utils.api.routing import connect_directly
+from ...module_utils.basics.names import LOOPBACK
 from ..ansible_compat.connections import (
     LOCAL,
     SSH,
@@ -27,9 +29,10 @@ from ..ansible_compat.connections import (
     ssh_command,
     variables_to_connect,
 )
-from ..inventory.cluster import LOOPBACK, Inventory, Member, members_of
+from ..inventory.cluster import Inventory, Member, member_of, members_of
+from ..inventory.variables import value_of
 from .relay import Relay, script_for
-from .routing import Notes, Way
+from .routing import SECOND_TRY, THROUGH, Notes, Way
 
 T = TypeVar("T")
 SIGNING_IN = 5.0  # seconds, beside the time that ssh has to connect
@@ -38,8 +41,23 @@ JUMPS = re.compile(rb"^proxy(jump|command) ", re.M)
 
 def way_of(action: Any, inventory: Inventory, named: str, say: Callable[[str], None]) -> Way:
     """``named``: the host of ``aether_via``, or empty."""
-    notes = Notes(Path(C.DEFAULT_LOCAL_TMP, "way-" + quote(inventory.group, safe="")))
-    return Way(RelayHosts(action, inventory, named), notes, say)
+    return Way(RelayHosts(action, inventory, named), _notes_of(inventory), say)
+
+
+def note_if_closed(inventory: Inventory, host: str) -> None:
+    """Send the run through the hosts if a new packet filter has shut the controller out.
+
+    The run has reached that member directly, and would take it for down.
+    """
+    member = member_of(inventory.variables_of(host))
+    try:
+        connect_directly(member["address"], member["management_port"], SECOND_TRY).close()
+    except OSError:
+        _notes_of(inventory).add(THROUGH)
+
+
+def _notes_of(inventory: Inventory) -> Notes:
+    return Notes(Path(C.DEFAULT_LOCAL_TMP, "way-" + quote(inventory.group, safe="")))
 
 
 def are_of_members(inventory: Inventory, endpoints: Sequence[str]) -> bool:
@@ -79,7 +97,18 @@ class RelayHosts:
         patience = float(connection.get_option("timeout")) + SIGNING_IN
         return Relay(partial(ssh_command, connection, script), patience)
 
-    def is_behind_another(self, host: str) -> bool:
+    def may_refuse_us(self, host: str) -> bool:
+        return self._read(partial(self._has_filter, host)) or self._is_behind_another(host)
+
+    def _has_filter(self, host: str) -> bool:
+        variables = self._inventory.variables_of(host)
+        if variables.wrong("aether_firewall") or LOOPBACK.fullmatch(
+            member_of(variables)["address"]
+        ):
+            return False
+        return bool(value_of("aether_firewall", variables))
+
+    def _is_behind_another(self, host: str) -> bool:
         try:
             words = ssh_command(self._read(partial(self._session, host))[0])
             done = subprocess.run(words, capture_output=True, check=False, timeout=SIGNING_IN)

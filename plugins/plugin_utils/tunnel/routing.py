@@ -34,7 +34,8 @@ REFUSAL_LASTS = 10.0  # a node may start behind a firewall that refuses, too
 LOOK_EVERY = 0.01
 
 THROUGH = "through"
-SAYS = "The controller gets no connection to %s:%d (%s). The requests go through the hosts, by ssh."
+BY_SSH = "The requests go through the hosts, by ssh."
+NO_CONNECTION = "The controller gets no connection to %s:%d (%s)."
 
 
 class Hosts(Protocol):
@@ -51,8 +52,8 @@ class Hosts(Protocol):
     def start(self, host: str) -> Relay:
         """Start a relay on this host."""
 
-    def is_behind_another(self, host: str) -> bool:
-        """Whether ssh reaches it through a jump host."""
+    def may_refuse_us(self, host: str) -> bool:
+        """Whether its packet filter, or a jump host before it, can explain a refusal."""
 
 
 class Notes:
@@ -106,6 +107,7 @@ class Way:
     def __init__(self, hosts: Hosts, notes: Notes, say: Callable[[str], None]):
         self._hosts, self._notes, self._say = hosts, notes, say
         self._is_through = bool(hosts.named) or notes.has(THROUGH)
+        self.lacks_hosts = False
         self._relays: dict[str, Relay] = {}
         self._failed: set[str] = set()  # hosts that get no head start any more
         self._starting = threading.Lock()
@@ -161,7 +163,9 @@ class Way:
             elif tried.connection or not (direct.connection or direct.is_refused):
                 self._is_through = True
                 if self._notes.add(THROUGH):
-                    self._say(SAYS % (address, port, direct.error))
+                    why = NO_CONNECTION % (address, port, direct.error)
+                    # A refusal is the usual answer of the packet filter.
+                    self._say(BY_SSH if direct.is_refused else f"{why} {BY_SSH}")
                 return tried
             return direct
         if self._is_through and tried:
@@ -173,8 +177,9 @@ class Way:
                 self._notes.add("failed", port, address, direct.is_refused)
         elif tried is None:
             own = self._hosts.own(address, port)
-            if not direct.is_refused or own and self._hosts.is_behind_another(own):
+            if not direct.is_refused or own and self._hosts.may_refuse_us(own):
                 raise self._out_of_reach(address, port, direct.error)
+            self.lacks_hosts = True
         return direct
 
     def _from_a_host(self, address: str, port: int, timeout: float) -> Tried | None:

@@ -21,6 +21,14 @@
   register: aether__exporter_differs
   changed_when: false
 
+# Before the files are written, so that a run that is interrupted comes back here.
+- name: Let the exporter through the packet filters of the members
+  pragmatica.aether._aether_firewall:
+    phase: for_exporter
+    groups: "{{ aether__sides }}"
+  throttle: 1  # each monitoring host adds itself to the same files
+  when: aether__exporter_differs.changed_files is truthy
+
 # In check mode, the tasks below need packages and directories that a new host does not have.
 - name: Show what would be installed on a new host
   ansible.builtin.debug:

@@ -15,6 +15,9 @@
   ansible.builtin.include_tasks: prepare_host.yml
   when: aether__host_plan.prepares_host
 
+- name: Close the ports to strangers
+  ansible.builtin.import_tasks: firewall.yml
+
 - name: Note that the host is prepared
   ansible.builtin.set_fact:
     aether__due: "{{ aether__due | combine({'is_prepared': true, 'settings': aether__batch.settings}) }}"

@@ -21,3 +21,6 @@
 
 - name: Prepare the hosts
   ansible.builtin.import_tasks: prepare_host.yml
+
+- name: Close the ports to strangers
+  ansible.builtin.import_tasks: firewall.yml

@@ -15,6 +15,12 @@
     aether__sha256: ""  # the build comes from a member
   when: aether__host_plan.prepares_for_build is truthy
 
+- name: Install nftables for the packet filter
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: nftables.yml
+  when: aether__host_plan.installs_nftables
+
 - name: Prepare the certificates where a node starts
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_tls

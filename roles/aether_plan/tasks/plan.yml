@@ -69,15 +69,7 @@
   ansible.builtin.import_tasks: host_plan.yml
 
 - name: Check the new hosts
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_preflight
-    tasks_from: "{{ 'all_batches' if aether__own_play.others | default([]) else 'one_batch' }}.yml"
-    rolespec_validate: false  # check_inventory.yml has done that
-  vars:
-    aether__hosts_to_check: "{{ aether__own_play.hosts | default([]) }}"
-    aether_preflight_stop: false
-    aether_preflight_key_role: VIEWER  # the plan has checked the key already
-    aether_leaving: "{{ [aether_replace] | select | difference(aether__plan.plan.members | default([])) }}"
+  ansible.builtin.include_tasks: new_hosts.yml
   when: aether__host_plan.checks_new_hosts
 
 - name: Show or refuse the plan

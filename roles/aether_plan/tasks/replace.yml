@@ -64,6 +64,11 @@
   delegate_facts: true
   run_once: true
 
+- name: Let the new hosts through the packet filters for the test of the network
+  pragmatica.aether._aether_firewall:
+    phase: before_probes
+  run_once: true
+
 # Afterwards the cluster has one member less until the new one runs.
 - name: Check the new host
   ansible.builtin.include_role:

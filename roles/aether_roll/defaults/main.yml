@@ -29,6 +29,8 @@ aether_data_dir: /var/lib/aether
 aether_service_name: aether
 aether_restart_sec: 30
 aether_stop_timeout: 15
+aether_firewall: true
+aether_management_from: []
 aether_graceful: true
 aether_balancer_delay: 4
 aether_balancer_checks: 5

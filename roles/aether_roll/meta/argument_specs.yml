@@ -140,6 +140,23 @@ argument_specs:
         type: int
         default: 15
         description: Seconds that a node may take to stop.
+      aether_firewall:
+        type: bool
+        default: true
+        version_added: 0.15.0
+        description: >-
+          Close the cluster port, the gossip port and the management port to strangers, with an
+          nftables table on each host. V(false) removes it. Use that only if your network or your
+          own firewall protects these ports.
+      aether_management_from:
+        type: list
+        elements: str
+        default: []
+        version_added: 0.15.0
+        description: >-
+          Further addresses and networks that may use the management port, such as V(192.0.2.7) or
+          V(192.0.2.0/24). The members, the monitoring hosts and C(aether_via) always may. A
+          controller with ssh needs no entry.
 
       # How a step is done. These do not change the node's files.
       aether_graceful:

@@ -10,6 +10,10 @@
     - aether__batch.verifies
     - not hostvars | pragmatica.aether.steps_left(group=aether_group | default('aether_nodes'))
 
+- name: Shut out the hosts that a change has removed
+  pragmatica.aether._aether_firewall:
+    phase: at_end
+
 - name: Verify the cluster, and release its lock
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_verify

@@ -34,4 +34,6 @@ argument_specs:
       aether_service_name: *as_in_roll
       aether_restart_sec: *as_in_roll
       aether_stop_timeout: *as_in_roll
+      aether_firewall: *as_in_roll
+      aether_management_from: *as_in_roll
       # End of the generated part.

@@ -20,6 +20,19 @@
     tasks_from: install.yml
   when: aether__host.release is falsy and aether__wanted_release is defined
 
+- name: Install nftables for the packet filter
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: nftables.yml
+  when:
+    - lookup('pragmatica.aether._variable', 'aether_firewall', default=true)
+    - not aether__host.firewall.has_nft
+
+- name: Close the ports to strangers
+  pragmatica.aether._aether_firewall:
+    phase: for_own_node
+  throttle: 1
+
 - name: Write the files of the node
   pragmatica.aether._aether_node_files:
     state: written

@@ -110,6 +110,9 @@ roles/aether_plan/tasks/further_preparation.yml:
   Install Java, the user and the folders without the inventory's JAR:
     runs: {aether__host_plan.prepares_for_build: 0123456789ab}
     skips: {aether__host_plan.prepares_for_build: ""}
+  Install nftables for the packet filter:
+    runs: {aether__host_plan.installs_nftables: true}
+    skips: {aether__host_plan.installs_nftables: false}
   Prepare the certificates where a node starts:
     runs: {aether__host_plan.needs_certificates: true}
     skips: {aether__host_plan.needs_certificates: false}

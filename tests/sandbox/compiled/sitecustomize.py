@@ -58,3 +58,5 @@ atexit.register(gc.freeze)
 zipimport._compile_source = compile_module
 if any(word.endswith("/ansible-playbook") for word in getattr(sys, "orig_argv", ())[:2]):
     builtins.compile = compile_collection
+if "AETHER_COMPILED" in os.environ:  # on this machine, not on a sandbox host
+    import no_filter_here  # noqa: F401

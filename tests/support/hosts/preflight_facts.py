@@ -68,6 +68,7 @@ def entry(name, state="free", **changes):
         unprivileged_port_start=1024,
         releases=["0123456789ab"],
         obstacles=[],
+        firewall=dict(addresses=[wants["address"]], admitted=None),
         wants=wants,
         clock=dict(sent=100.0, began=100.4, ended=100.6, received=101.0),
     )

@@ -58,6 +58,12 @@ def disabled_keeper(lab):
     yield "n2: the keeper does not start at boot"
 
 
+@case("firewall")
+def flushed_tables(lab):
+    lab.pool.exec("n2", "nft", "delete", "table", "inet", "pragmatica_aether")
+    yield "n2: the packet filter is missing"
+
+
 @case("stale_lock")
 def killed_on_another_controller(lab):
     """The remedy also restarts a frozen keeper, although its files are in order."""

@@ -78,7 +78,7 @@ def open_port(port: Mapping[str, Any]) -> socket.socket:
 def _serve(opened: Sequence[socket.socket], latest: float, askers: int) -> None:
     """Answer test packets until ``latest`` (monotonic), or until no more are to come.
 
-    Each answer names the hosts that were heard before.
+    Each answer has the address from which the packet came, and the hosts that were heard before.
     """
     waiting, heard, end = list(opened), set[bytes](), latest
     while time.monotonic() < end:
@@ -91,7 +91,8 @@ def _serve(opened: Sequence[socket.socket], latest: float, askers: int) -> None:
                 packet, sender = ready.recvfrom(DATAGRAM)
                 if packet.startswith(QUESTION) and sender:  # TCP needs no answer
                     hosts = {word for known in heard for word in known.split()[1:2]}
-                    ready.sendto(b" ".join((ANSWER, *hosts)), sender)
+                    source = sender[0].removeprefix("::ffff:").encode()
+                    ready.sendto(b" ".join((ANSWER, source, *hosts)), sender)
             if packet.startswith(QUESTION):
                 heard.add(packet)
                 is_last = len(heard) >= askers * len(opened)

@@ -17,6 +17,7 @@ from typing import Any
 
 from ...basics.findings import ERROR, NOTE, WARNING, Finding
 from ..system.ports import KEEPER
+from .own_filter import ipv4_addresses, is_held_back, not_tested, unlisted_sources
 
 Entry = Mapping[str, Any]
 # (state, name of the port) -> how aether_reach_info tests it. The others are not tested: a running
@@ -68,7 +69,12 @@ def reach_findings(entries: Sequence[Entry]) -> Iterator[Finding]:
             if (port["state"], port["name"]) == ("service", "gossip"):
                 text = UNTESTED % ("gossip", port["port"])
                 yield Finding("not_judged", text, node=entry["host"], level=NOTE)
+    by_host = {entry["host"]: entry for entry in entries}
     probes = [(e["host"], p) for e in entries for p in e["probes"]]
+    yield from unlisted_sources(by_host, probes)
+    held_back = [(h, p) for h, p in probes if is_held_back(by_host[h], by_host[p["host"]], p)]
+    yield from not_tested(held_back)
+    probes = [probe for probe in probes if probe not in held_back]
     heard = {(a, h) for h, p in probes if h == p["host"] for a in p["detail"].split()}
     answered = {frozenset((h, p["host"])) for h, p in probes if p["result"] == "ok"}
     # If a host hears another one, and nothing passes back, only the way back is blocked.
@@ -84,7 +90,11 @@ def reach_findings(entries: Sequence[Entry]) -> Iterator[Finding]:
     ports = {entry["host"]: entry["facts"]["ports"] for entry in entries}
     for (source, target), blocked in pairs.items():
         untested = [port for port in ports[target] if _is_untested(target, port, not_blocked)]
-        yield _of_pair(source, target, blocked, _likely_blocked(blocked, untested))
+        # Each source gets the same warning about a keeper, so that one line names them all.
+        sources = [one for one, other in pairs if other == target]
+        to_admit = sources if _level(blocked) == WARNING else [source]
+        addresses = [address for host in to_admit for address in ipv4_addresses(by_host[host])]
+        yield _of_pair(source, target, blocked, _likely_blocked(blocked, untested), addresses)
 
 
 def _is_untested(host: str, port: Entry, silent: Collection[tuple[str, str]]) -> bool:
@@ -112,7 +122,11 @@ def _silent(probe: Entry) -> Finding:
 
 
 def _of_pair(
-    source: str, target: str, probes: Sequence[Entry], untested: Sequence[Entry]
+    source: str,
+    target: str,
+    probes: Sequence[Entry],
+    untested: Sequence[Entry],
+    addresses: Sequence[str],
 ) -> Finding:
     first, pair = probes[0], (source, target, probes[0]["address"])
     level = _level(probes)
@@ -124,9 +138,11 @@ def _of_pair(
     text = BLOCKED % (*pair, _named(probes))
     if untested:
         text += f" Also open {_named(untested)}, which cannot be tested while the node runs."
-    if level == WARNING:  # the same for each source, so that one line names them all
+    if level == WARNING:
         text = KEEPER_BLOCKED % (first["port"], target, first["address"])
-    text += f" With firewalld, run on {target}: {_firewall_command([*probes, *untested])}"
+    if addresses:
+        command = _firewall_command([*probes, *untested], addresses)
+        text += f" With firewalld, run on {target}: {command}"
     return Finding("blocked", text, node=source, peer=target, level=level)
 
 
@@ -139,7 +155,15 @@ def _level(failed: Sequence[Entry]) -> str:
     return WARNING if all(probe["name"] == KEEPER for probe in failed) else ERROR
 
 
-def _firewall_command(probes: Sequence[Entry]) -> str:
-    """Open the ports now and after a reboot. A reload would drop the rules of other programs."""
-    ports = " ".join(f"--add-port={probe['port']}/{probe['protocol']}" for probe in probes)
-    return f"firewall-cmd {ports} && firewall-cmd --permanent {ports}"
+def _firewall_command(probes: Sequence[Entry], addresses: Sequence[str]) -> str:
+    """Open the ports to these addresses alone, now and after a reboot.
+
+    A reload would drop the rules of other programs.
+    """
+    rules = " ".join(
+        f"--add-rich-rule='rule family=ipv4 source address={address}"
+        f" port port={probe['port']} protocol={probe['protocol']} accept'"
+        for address in addresses
+        for probe in probes
+    )
+    return f"firewall-cmd {rules} && firewall-cmd --permanent {rules}"

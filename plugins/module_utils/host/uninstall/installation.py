@@ -22,6 +22,7 @@ from typing import Any
 
 from ...basics.errors import Data
 from ...basics.files import read_json
+from ..firewall.state import installed_files
 from ..installed.belonging import has_fresh_ids, node_id_of, peers_of
 from ..installed.ownership import (
     CERTIFICATES,
@@ -60,6 +61,7 @@ class Part:
     ``named``: the paths in these. ``facts``: they tell to which cluster the service belongs.
     ``jars``: the node's repository, from which saved states get the JARs that they lack.
     ``linked``: repositories of other nodes that are links to this node's. They get a copy first.
+    ``filter_files``: those of the node's packet filter, whose table goes with them.
     """
 
     service: str
@@ -76,6 +78,7 @@ class Part:
     facts: Data = field(default_factory=dict)
     jars: str = ""
     linked: list[Repository] = field(default_factory=list)
+    filter_files: list[str] = field(default_factory=list)
 
 
 class Installation:
@@ -107,8 +110,9 @@ class Installation:
         part.facts = {"node_id": node_id_of(unit), "peers": peers_of(unit), "foreign": not_ours}
         part.facts["fresh_ids"] = has_fresh_ids(unit)
         releases = inside(install, "releases/" + RELEASE)
+        part.filter_files = installed_files(service)
         if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):
-            return Part(service, has_unit=False, facts=part.facts)
+            return Part(service, has_unit=False, facts=part.facts, filter_files=part.filter_files)
         own = _own_data(data, service)
         if os.path.exists(COPIES % service):  # the user is older than the collection's files
             part.stays += [COPIES % service, "the user " + named["user"]]

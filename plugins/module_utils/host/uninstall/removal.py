@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import Any
 
 from ...basics.errors import AetherError, with_code
+from ..firewall.state import remove_filter
 from ..installed.ownership import entries
 from ..system.machine import read_text
 from ..system.shared_file import with_lines
@@ -31,6 +32,7 @@ PRIVATE = "/var/lib/private/"  # systemd keeps the keeper's folder there, and li
 def paths_of(part: Part) -> tuple[list[str], list[str]]:
     """(what goes, what stays in the same folders). A folder stands for all that is in it."""
     going = {*part.files, *part.programs, *([UNIT % part.service] if part.has_unit else [])}
+    going.update(part.filter_files)
     staying = set()
     for folder in _innermost_first(part.folders):
         left = set(entries(folder)) - going
@@ -53,6 +55,7 @@ def remove(module: Any, part: Part) -> None:
     except OSError as error:
         _fail(module, str(error))
     try:
+        remove_filter(module, part.service)
         _remove_paths(part.files)
         for move in part.set_aside.values():
             move()

@@ -120,6 +120,8 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     yield from overriding
     yield from of_services(host)
     yield from (Finding("left_behind", text, node=node) for text in left_behind(host))
+    if host.filter_problem:
+        yield Finding("firewall", host.filter_problem, node=node)
     if is_disk_full(host):
         text = "the disk of aether_data_dir has less than %d MB free. Free some space."
         yield Finding("disk", text % NEEDED_MB, node=node)

@@ -17,7 +17,7 @@ from ..members.comparison import Comparison, merged
 from .attention import ToFix
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
-CAUSES = ("not_ours", "missing_jar", "overridden", "masked", "newer_release")
+CAUSES = ("not_ours", "missing_jar", "overridden", "masked", "newer_release", "firewall")
 
 
 def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[ToFix]:

@@ -82,7 +82,7 @@ class Run:
         self.relays[host] = relay.Relay(lambda: ["sh", "-c", self.scripts[host]], 10.0)
         return self.relays[host]
 
-    def is_behind_another(self, host):
+    def may_refuse_us(self, host):
         return self.behind
 
 

@@ -153,6 +153,10 @@ def test_one_port_blocked_one_way_names_only_that_port():
     assert "n1 cannot reach n2 (10.0.0.2) on gossip 8190/udp." in message and "cluster" not in message
 
 
+def rich_rule(source, port, protocol):
+    return f"--add-rich-rule='rule family=ipv4 source address={source} port port={port} protocol={protocol} accept'"
+
+
 def with_keepers(entries, state="free", process=""):
     for host in entries:
         host["facts"]["ports"].append(dict(name="keeper", protocol="tcp", port=9186, state=state, process=process, pid=0, unit=""))
@@ -164,13 +168,28 @@ def test_a_blocked_port_of_keepers_is_one_warning_with_its_command(state):
     found = check_hosts(Network(lambda a, b, protocol, port: (b, port) == ("n2", 9186)).carry(with_keepers(hosts(3), state)))
     [line] = lines(found)
     assert line.startswith("WARNING n1, n3: The keeper port 9186/tcp of n2 (10.0.0.2) cannot be reached")
-    assert line.endswith("run on n2: firewall-cmd --add-port=9186/tcp && firewall-cmd --permanent --add-port=9186/tcp [blocked]")
+    rules = " ".join(rich_rule(source, 9186, "tcp") for source in ("10.0.0.1", "10.0.0.3"))
+    assert line.endswith(f"run on n2: firewall-cmd {rules} && firewall-cmd --permanent {rules} [blocked]")
 
 
 def test_the_command_opens_all_blocked_ports():
     entries = Network(lambda a, b, protocol, port: (a, b) == ("n1", "n2") and port != 8190).carry(with_keepers(hosts(3)))
     found = one(reach_findings(entries), "blocked")
-    assert found.level == ERROR and found.sentence.endswith("--permanent --add-port=8090/udp --add-port=8080/tcp --add-port=9186/tcp")
+    rules = " ".join(rich_rule("10.0.0.1", *port) for port in ((8090, "udp"), (8080, "tcp"), (9186, "tcp")))
+    assert found.level == ERROR and found.sentence.endswith(f"--permanent {rules}")
+
+
+def test_the_command_names_the_interfaces_of_a_host_that_has_a_name():
+    entries = hosts(3, address="n2.example.org", facts={"firewall": {"addresses": ["10.0.0.2", "fd00::2"], "admitted": None}})
+    Network(lambda a, b, protocol, port: (a, b, port) == ("n2", "n1", 8080)).carry(entries)
+    assert one(reach_findings(entries), "blocked").sentence.endswith("--permanent " + rich_rule("10.0.0.2", 8080, "tcp"))
+
+
+@pytest.mark.parametrize(("admitted", "code"), [(["10.0.0.1", "10.0.0.2"], "not_judged"), (["10.0.0.1", "10.0.0.3"], "blocked")])
+def test_our_own_filter_is_no_blocked_port(admitted, code):
+    entries = hosts(3, facts={"firewall": {"addresses": ["10.0.0.2"], "admitted": admitted}})
+    Network(lambda a, b, protocol, port: (a, b) == ("n3", "n2")).carry(entries)
+    assert [(f.code, f.node) for f in reach_findings(entries)] == [(code, "n3")]
 
 
 @pytest.mark.parametrize(
@@ -187,7 +206,7 @@ def test_the_command_also_opens_the_ports_of_a_running_node_that_answer_no_test(
     members_and_new = with_keepers([*hosts(3, "service"), entry("n4")])
     network = Network(lambda a, b, protocol, port: (a, b) == ("n4", "n2") and port in closed, silent)
     message, _, command = one(reach_findings(network.carry(members_and_new)), "blocked").sentence.partition("firewall-cmd")
-    assert {port for port in (8090, 8190, 8080, 9186) if f"--add-port={port}/" in command} == opened
+    assert {port for port in (8090, 8190, 8080, 9186) if f" port={port} " in command} == opened
     assert ("gossip 8190/udp" in message) is (8190 in opened)
 
 
@@ -373,7 +392,7 @@ def look(ports, **options):
 
 def probe(targets, me="n1", **options):
     """The result of each test."""
-    found = call("aether_reach_info", mode="probe", me=me, targets=targets, **options)["probes"]
+    found = call("aether_reach_info", me=me, targets=targets, **options)["probes"]
     assert [(p["host"], p["name"]) for p in found] == [(t["host"], t["name"]) for t in targets]
     return [p["result"] for p in found]
 
@@ -441,7 +460,7 @@ def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports)
 def test_a_listener_tells_its_own_host_who_was_heard(ports):
     look(ports, listen=20, askers=2)
     probe(with_gossip(ports), "n2")
-    own = call("aether_reach_info", mode="probe", me="n1", targets=targets(ports, "n1"))["probes"]
+    own = call("aether_reach_info", me="n1", targets=targets(ports, "n1"))["probes"]
     assert own[0]["detail"].split() == ["n2"]
 
 
