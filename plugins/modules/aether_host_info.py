@@ -169,7 +169,7 @@ reload_needed:
   returned: always
   type: bool
 has_secrets:
-  description: Whether role C(aether_tls) has written secrets on this host.
+  description: Whether this host has secrets that the collection has written for its node.
   returned: always
   type: bool
 peers:

@@ -171,7 +171,7 @@ CLOSED = (
     (
         "public",
         ("role",),
-        "%s would refuse all users: the application's port gives nobody that role. Set"
+        "%s would refuse all users: the application's port grants no such role. Set"
         f" {WITH_TOKENS}, and run rolling_restart.",
     ),
 )

@@ -31,6 +31,7 @@ from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
 from .installed.ownership import RELEASE, known, name_of, shared_folders
 from .installed.relocation import configured_ports, left_behind
 from .installed.running import what_runs
+from .installed.secret_files import secret_files
 from .jars.node_jar import installed
 from .notes import notes
 from .notes.locking import DEFAULT_PATH, holder_of
@@ -177,7 +178,7 @@ def inspect_host(module: Any) -> HostState:
         masked=list(filter(is_masked, [service, *keeper_services])),
         keeper_disabled=any(map(_is_disabled, keeper_services)),
         reload_needed=unit["NeedDaemonReload"] == "yes",
-        has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),
+        has_secrets=bool(secret_files(service)),
         peers=peers_of(command),
         node_id=node_id_of(command),
         **running,

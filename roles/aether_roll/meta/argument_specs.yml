@@ -90,7 +90,8 @@ argument_specs:
           - C(api_key) requires one of these keys for every route, even for public ones.
           - C(jwt) requires a token from the issuer whose keys are at C(app-http.jwks_url) in
             O(aether_config).
-          - C(public) requires nothing. Use it only if all routes are public.
+          - C(public) requires nothing. On the April builds that would open protected routes, so it
+            is refused in a cluster that has any.
       aether_extra_env:
         type: dict
         default: {}
