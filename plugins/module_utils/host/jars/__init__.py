@@ -4,7 +4,7 @@
 
 """The JARs of the node and of slices, and the folder in which the node finds them.
 
-Begin with jar_folder.py.
+Begin with jar_folder.py. archive.py opens the JARs, and search.py finds the user's.
 
 Decisions:
 
