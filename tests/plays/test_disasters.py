@@ -40,7 +40,8 @@ def deploy(lab, hosts, artifact):
     (lab.folder / "shop.toml").write_text(SHOP % (artifact, 3))
     jar = lab.folder / f"cart-{artifact.rpartition(':')[2]}.jar"
     slice_jar(jar, artifact, routes=[("GET", ROUTE, "public")])
-    lab.play("deploy", hosts, given={"aether_blueprint": "shop.toml"})
+    given = {"aether_blueprint": "shop.toml", "aether_deploy_allow": "no_check_path"}
+    lab.play("deploy", hosts, given=given)
     lab.wait(lambda: all(has_saved_result(lab, host, artifact) for host in hosts), "saved states")
 
 

@@ -15,7 +15,6 @@ from serving import (
     Run,
     attention,
     counts,
-    extra_vars,
     measured,
     serving,
     unanswered,

@@ -137,8 +137,28 @@ def scale_to_blueprint(cluster: Cluster) -> None:
 
 
 def scale_by_api(cluster: Cluster, artifact: str, instances: int) -> None:
+    if instances < minimum(cluster, artifact):
+        lower_minimum_by_api(cluster, artifact, instances)
     body = json.dumps({"artifact": artifact, "instances": instances})
     cluster.lab.request("POST", first_host(cluster), "/api/scale", body)
+
+
+def lower_minimum_by_api(cluster: Cluster, artifact: str, lowest: int) -> None:
+    """Apply the slice's blueprint again as another tool would, with the counts that run."""
+    host = first_host(cluster)
+    wanted = counts(cluster)
+    for listed in cluster.lab.get(host, "/api/blueprints")["blueprints"]:
+        shown = cluster.lab.get(host, f"/api/blueprint/{listed['id']}")["slices"]
+        names = [entry["artifact"] for entry in shown]
+        if artifact not in names:
+            continue
+        lines = [f'id = "{listed["id"]}"']
+        for name in names:
+            least = lowest if name == artifact else wanted[name]
+            lines += ["[[slices]]", f'artifact = "{name}"', f"instances = {wanted[name]}"]
+            lines.append(f"minAvailable = {least}")
+        cluster.lab.request("POST", host, "/api/blueprint", "\n".join(lines) + "\n")
+    cluster.lab.wait(lambda: minimum(cluster, artifact) == lowest, "the lower minimum")
 
 
 def wait_for_instances(cluster: Cluster, artifact: str, instances: int) -> None:
