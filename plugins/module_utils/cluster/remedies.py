@@ -124,6 +124,7 @@ REMEDIES = {
     "stale_lock": Remedy("site -e aether_break_lock={run}"),
     "no_keeper": Remedy("keeper"),
     "not_saved": Remedy("keeper"),
+    "not_copied": Remedy("keeper"),
     "not_restored": Remedy("restore_state"),
     "lost_state": Remedy(RESTORE),
     "unwanted_state": Remedy(DISCARD),

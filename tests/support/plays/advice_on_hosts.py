@@ -84,6 +84,16 @@ def wrong_configuration(lab):
     yield "The keeper on the host of n2 cannot save"
 
 
+@case("not_copied")
+def missing_folder_for_copies(lab):
+    for host in THREE:
+        edit = 's|"copy": ""|"copy": "/mnt/copies"|'
+        lab.pool.exec(host, "sed", "-i", edit, "/etc/aether-keeper/keeper.json")
+    failure = '"cannot_copy": true'
+    lab.wait(lambda: any(failure in report(lab, host) for host in THREE), "a copy to fail")
+    yield "saves the state, but cannot copy it"
+
+
 @case("short_interval")
 def urgent_start_without_keepers(lab):
     lab.pool.exec("n1", "sh", "-c", "echo SYNC_RETRY_INTERVAL_MS=20 > /run/aether/start.env")

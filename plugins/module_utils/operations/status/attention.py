@@ -37,6 +37,11 @@ NOT_SAVED = (
     "The keeper on the host of %s cannot save the state. Its journal (aether-keeper) says why. The"
     " playbook keeper renews its configuration. Correct any other cause first."
 )
+NOT_COPIED = (
+    "The keeper on the host of %s saves the state, but cannot copy it to aether_state_copy. Its"
+    " journal (aether-keeper) says why. If you create or mount the folder, restart that service."
+    " If you correct the variable, run the playbook keeper."
+)
 NOT_RESTORED = (
     "The cluster lost its state. The keepers of %s restore it when all members are healthy,"
     " provided that most hosts have a copy. Otherwise, restore it yourself."
@@ -133,6 +138,7 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     members = [view.id for view in look.answering]
     told = {node: reports[node] for node in members if node in reports}
     behind = [i for i, r in told.items() if r.trouble or r.is_behind]
+    not_copying = [node for node, report in told.items() if report.cannot_copy]
     absent = [node for node in members if node not in reports]
     # After a lost majority, the keepers restore a saved state whatever the interval is.
     is_at_risk = any(view.evidence for view in look.reliable) and not is_saved(reports, look)
@@ -143,6 +149,7 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     return [
         *of_nodes("no_keeper", absent, NO_KEEPER),
         *of_nodes(code, behind, text),
+        *of_nodes("not_copied", not_copying, NOT_COPIED),
         *of_nodes("short_interval", urgent, SHORT_INTERVAL),
     ]
 
