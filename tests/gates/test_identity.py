@@ -72,8 +72,10 @@ def assert_refused(hosts, playbook, *arguments):
     before = files_on(hosts)
     run = hosts.run(playbook, *arguments)
     assert run.code != 0
-    assert "id_changed" in run.output
-    assert "n2 and n3 are swapped" in run.output
+    is_named = "n2 and n3 are swapped" in run.output and "id_changed" in run.output
+    if playbook == "pragmatica.aether.thresholds":  # it asks the members before it visits a host
+        is_named = "answers as n2" in run.output
+    assert is_named
     assert not run.started and not run.locked
     assert files_on(hosts) == before
 

@@ -36,8 +36,8 @@ from ..ansible_compat.variables import is_from_ansible, loader_of, raw_variables
 from ..plain import plain
 from .instance import instance_settings
 from .java_options import java_options
-from .normalize import checksum, without_additions
-from .paths import ROOT, with_located_files
+from .normalize import checksum, strings, without_additions
+from .paths import OUTPUTS, ROOT, checked_output, path_list, with_located_files
 from .sources import set_by_user, visible_on
 from .window import checked_pause, checked_window
 
@@ -133,10 +133,12 @@ def typed(name: str, value: Any) -> Any:
     value, option = without_additions(name, plain(value)), options()[name]
     if value in EMPTY:
         return None
-    if name == "aether_java_options":
+    if name in ("aether_java_options", "aether_rehearsal_java_options"):
         return java_options(_from_yaml(value))
     if name in NAMES:
         value = ",".join(map(str, as_list(value)))
+    elif option.get("elements") == "path":
+        value = path_list(_from_yaml(value))
     elif option["type"] == "list":
         value = as_list(value)
     checked = ArgumentSpecValidator({name: option}).validate({name: value})
@@ -243,7 +245,9 @@ def _checked_counts(value: Any) -> Any:
 
 
 def _checked_command(command: str) -> str:
-    """Raises ValueError if a quote is not closed. Spaces alone are no command."""
+    """Raises ValueError for an open quote, or a path that a keeper cannot see."""
+    if re.match(r"~|/(home|root|tmp|var/tmp)(/|$)", command):
+        raise ValueError("A keeper cannot see home folders, /tmp and /var/tmp. Use another place")
     words = shlex.split(command)
     return command if words else ""
 
@@ -286,6 +290,7 @@ EMPTY = (None, "")
 # Variable, what its values must look like, and the same in words.
 PATTERNS = (
     ("aether_(config|data|install|keeper)_dir|aether_java|aether_user(_group)?", PLAIN, PLAIN_FORM),
+    ("aether_(keeper_python|lock_path|monitoring_(config_dir|dir|python|user))", PLAIN, PLAIN_FORM),
     (
         "aether_(keeper_|monitoring_)?service_name",
         re.compile("[A-Za-z0-9_][A-Za-z0-9_.:@-]*"),
@@ -300,6 +305,9 @@ PATTERNS = (
 )
 # The product takes several spellings of some, which the plan compares.
 FORMS: dict[str, Callable[[Any], Any]] = {
+    **dict.fromkeys(OUTPUTS, checked_output),
+    "aether_check_headers": strings,
+    "aether_extra_env": strings,
     "aether_environment": lambda name: name.replace("k8s", "kubernetes"),
     "aether_gc": str.lower,
     "aether_heap": str.lower,
