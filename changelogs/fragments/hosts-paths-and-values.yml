@@ -27,8 +27,7 @@ bugfixes:
     keeper saves their change.
   - >-
     A folder in ``aether_state_copy`` gets copies whatever characters its name has. A place that a
-    keeper cannot see is refused. ``status`` reports a failed copy as ``not_copied``, and no longer
-    as a failure to save.
+    keeper cannot see is refused. ``status`` no longer reports a failed copy as a failure to save.
   - A path with a blank in ``aether_jars`` or ``aether_blueprint_files`` is no longer split.
   - A slash in ``aether_cluster_name`` no longer puts saved states one folder deeper.
   - A relative ``aether_download_dir`` is in the working directory, and not in the collection.
