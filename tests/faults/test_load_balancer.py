@@ -27,7 +27,8 @@ CLOSED_PORT = """table inet f {
 def shop(tmp_path_factory):
     folder = tmp_path_factory.mktemp("balancer")
     with Lab("t-checks", THREE, folder, time_factor=0.2, formation="ok") as lab:
-        lab.variables = {"aether_keeper": True, "aether_graceful": True, "aether_balancer_delay": 1}
+        lab.variables = {"aether_keeper": True, "aether_balancer_delay": 1}
+        lab.skips_drains = False
         (folder / "shop.toml").write_text(SHOP)
         slice_jar(folder / "cart-1.0.0.jar", CART, routes=[("GET", "/cart", "public")])
         lab.play("site", THREE)
@@ -75,3 +76,13 @@ def test_the_next_member_waits_for_a_slow_balancer(shop, monkeypatch):
         shop.play("rolling_restart", THREE, "--limit", "n2,n3", aether_balancer_delay=12)
     assert differ(before, starts(shop)) == ["n2", "n3"]
     assert client.answers == {None}
+
+
+def test_no_member_stops_while_the_weights_leave_only_one(shop):
+    servers = [f"{shop.ips[host]}:8070 weight {int(host == 'n2')}" for host in THREE]
+    before = starts(shop)
+    with balancer.haproxy(servers):
+        for options in (["--check"], []):
+            refused = shop.play("rolling_restart", THREE, *options, ok=False)
+            assert "uses only one server" in refused.text
+    assert differ(before, starts(shop)) == []
