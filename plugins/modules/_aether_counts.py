@@ -40,10 +40,6 @@ options:
       - V(0) makes no such room.
     type: int
     default: 0
-  allow_lost_routes:
-    description: Succeed although that room cannot be made.
-    type: bool
-    default: false
 attributes:
   diff_mode:
     support: full

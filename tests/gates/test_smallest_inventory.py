@@ -76,3 +76,14 @@ def test_a_new_address_beside_a_growth_is_planned_without_drains(hosts):
     replacement = "aether_replace=n2 aether_confirm_dead=n2"
     run = hosts.run("pragmatica.aether.replace_node", "-e", replacement, "--check")
     assert run.code == 0 and "The members stop without a drain" in run.output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("playbook", ["site", "verify"])
+def test_a_dry_run_fails_like_the_real_one_beside_a_dead_host(hosts, playbook):
+    form_three(hosts)
+    hosts["n3"].is_reachable = False
+    for options in (["--check"], []):
+        hosts.lose("n3")
+        run = hosts.run(f"pragmatica.aether.{playbook}", *options)
+        assert run.code != 0 and "n3" in run.failures[0].message

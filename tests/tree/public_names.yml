@@ -60,7 +60,7 @@ default:  # of variables
    aether_bundle_dir: ~/aether-support, aether_bundle_lines: 2000, aether_change: start,
    aether_cli: aether-cli, aether_cluster_port: 8090, aether_cluster_protocol: quic,
    aether_config_dir: /etc/aether, aether_connect_timeout: 2, aether_data_dir: /var/lib/aether,
-   aether_disk_mb: 1024, aether_download_dir: ~/.cache/pragmatica.aether, aether_drain: never,
+   aether_disk_mb: 1024, aether_download_dir: ~/.cache/pragmatica.aether, aether_drain: auto,
    aether_environment: local, aether_fail_on: none, aether_gc: zgc, aether_graceful: true,
    aether_group: aether_nodes, aether_healthy_deadline: 60, aether_heap: 512m,
    aether_install_dir: /opt/aether, aether_instance: blue, aether_java: java,

@@ -66,7 +66,6 @@ class Host:
     tries_drain: bool = False  # aether_drain asks for one, and lets it fail
     checks_application: bool = False  # it has aether_check_path
     drain_allow: Sequence[str] = ()
-    allows_lost_routes: bool = False  # a removal continues without the room for its drains
     watches_balancer: bool = False  # its step reads the keepers' records of health checks
     check_problem: str = ""  # why its step cannot use aether_check_path or its headers
     keeps_states: bool = True  # aether_keeper; without it, saved states are only leftovers

@@ -28,6 +28,7 @@ from ..inventory.cluster import (
     wrong_members,
 )
 from ..inventory.download_url import shown
+from ..inventory.graceful import is_graceful
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
     HostVariables,
@@ -102,14 +103,15 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             adoption=results.adopted_nodes.get(member["host"]),
             retired=False,
             errors=errors,
-            graceful=not errors and value_of("aether_graceful", variables),
+            graceful=not (errors or variables.wrong("aether_drain")) and is_graceful(variables),
             must_drain=drain == "always",
+            tries_drain=drain == "when_possible",
             keeper_port=0 if errors else value_of("aether_keeper_port", variables),
             has_hooks=any(variables.get(f"aether_{when}_member") for when in ("before", "after")),
             has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
         )
         if check and not errors:
-            member.update(_for_later_steps(variables))
+            member.update(_for_later_steps(variables, member["graceful"]))
             member.update(is_public=is_public(variables), cluster=cluster_name(variables))
             member["runs_tasks_first"] |= bool(chosen and running and running.has_other_tasks)
         if HostResults(inventory.here).is_rolling_reboot and results.maintenance:
@@ -124,19 +126,18 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
     return found + [{**member, "retired": True} for member in retired]
 
 
-def _for_later_steps(variables: HostVariables) -> Data:
+def _for_later_steps(variables: HostVariables, has_graceful_step: bool) -> Data:
     """What later_refusals.py and changed_settings.py of operations/members need of the host."""
     own_tasks = ["aether_before_member"]
     if HostResults(variables).maintenance:
         own_tasks.append("aether_maintenance_tasks")
-    is_watched = all(
-        value_of(name, variables)
-        for name in ("aether_graceful", "aether_keeper", "aether_balancer_checks")
+    is_watched = has_graceful_step and all(
+        value_of(name, variables) for name in ("aether_keeper", "aether_balancer_checks")
     )
     return {
         "makes_room": value_of("aether_make_room", variables),
         "drain_allow": value_of("aether_drain_allow", variables),
-        "allows_lost_routes": value_of("aether_allow_lost_routes", variables),
+        "checks_application": bool(variables.get("aether_check_path")),
         "watches_balancer": is_watched,
         "keeper_answers_locally": bool(HostResults(variables).running_keeper),
         "check_problem": check_problem(variables),

@@ -10,4 +10,6 @@ from .variables import Variables, value_of
 
 
 def is_graceful(variables: Variables) -> bool:
-    return bool(value_of("aether_graceful", variables))
+    """Tell whether neither aether_graceful nor aether_drain switches that off."""
+    forbids_drains = value_of("aether_drain", variables) == "never"
+    return bool(value_of("aether_graceful", variables)) and not forbids_drains

@@ -20,6 +20,7 @@ from ...module_utils.cluster.report import short
 from ...module_utils.operations.applications.counts import NO_CHANGE
 from ...module_utils.operations.repair_log import RepairLog
 from ...module_utils.operations.step_log import StepLog
+from ..inventory.graceful import is_graceful
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import HostResults, RunState
@@ -40,6 +41,7 @@ class RunEnd:
     # From the plan. A member that was removed is still in the inventory.
     is_planned: bool  # then the run has the lock, and may repair
     members: Sequence[str]  # empty: those of the inventory
+    awaits_members: bool  # not if a dry run has left out the steps
     retired: Sequence[str]
     moved: Sequence[str]
     require: str
@@ -56,6 +58,7 @@ class RunEnd:
     stuck: Sequence[str]  # members that only a restart helps
     graceful_restarts: Sequence[str]  # those of them that restart next, outside the load balancer
     plain_restarts: Sequence[str]
+    delegated_restarts: Sequence[str]  # those that may restart from the batch of another host
     restart_rounds: Sequence[int]  # how many follow each; Ansible is slow to skip an empty loop
     status_timeout: int
 
@@ -69,18 +72,19 @@ class RunEnd:
 
 
 def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOSS) -> RunEnd:
-    is_dry_run = bool(variables.get("ansible_check_mode"))
+    # Without a plan, a dry run has left nothing out.
+    is_dry_run = bool(variables.get("ansible_check_mode")) and run.is_planned
     health = run.own.health
     status = run.own.status
     restart = (health.get("failure") or health).get("restart") or []
     stuck = restart if run.is_planned else []
     ends_drains = bool(run.plan.steps) and not is_dry_run
-    is_graceful = bool(value_of("aether_graceful", variables))
     # In a cluster that is not complete, no other member may be ready to take the traffic.
-    restarts_gracefully = is_graceful and "failure" not in health
+    restarts_gracefully = is_graceful(variables) and "failure" not in health
+    has_hooks = any(variables.get(f"aether_{when}_member") for when in ("before", "after"))
     routes = status.get("routes") or {}
     problems = routes.get("problems") or []
-    lost_routes = [] if is_dry_run and run.is_planned else problems
+    lost_routes = [] if is_dry_run else problems
     # The steps that are still to come may close them.
     is_unfinished = run.is_planned and (is_dry_run or run.steps_left)
     open_routes = [] if is_unfinished else routes.get("open") or []
@@ -93,15 +97,17 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
     gone = [] if is_dry_run else vanished_slices(run)
     # The instances of a member that stays down may have no other place.
     patience = 0 if left_down(run) and not run.plan.steps else SETTLE_TIMEOUT
+    incomplete = _incomplete(run) if is_dry_run else ""
     return RunEnd(
         is_planned=run.is_planned,
         members=members_at_end(run),
+        awaits_members=not is_dry_run,
         retired=run.plan.retired or [],
         moved=run.plan.moved,
         require=requirement(run),
         settle_timeout=patience if run.is_planned else 0,
         ends_drains=ends_drains,
-        restores_counts_first=ends_drains and is_graceful,
+        restores_counts_first=ends_drains and is_graceful(variables) and not run.plan.skips_drains,
         may_restart=run.is_planned and not HostResults(variables).is_last_restart,
         sets_counts=sets_counts(run, is_dry_run),
         slice_instances=run.plan.slice_instances,
@@ -110,10 +116,11 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         stuck=stuck,
         graceful_restarts=stuck[:1] if restarts_gracefully else [],
         plain_restarts=[] if restarts_gracefully else stuck,
+        delegated_restarts=[] if restarts_gracefully and has_hooks else stuck,
         restart_rounds=[4, 3, 2, 1, 0] if stuck else [0],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
-        msg=_exposure(open_routes) or _loss(run, lost, lost_routes),
+        msg=incomplete or _exposure(open_routes) or _loss(run, lost, lost_routes),
         has_enough_instances=has_minimum and not gone,
         unsettled=[*gone, *unsettled(run)],
         repairs=repairs(run),
@@ -123,6 +130,15 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
 
 def _exposure(open_routes: Sequence[str]) -> str:
     return with_code(" ".join(open_routes), "open_route") if open_routes else ""
+
+
+def _incomplete(run: RunState) -> str:
+    """Predict that the real run would wait in vain for members. Empty if it would not."""
+    if not run.plan.stays_down:
+        return ""
+    names = ", ".join(run.plan.stays_down)
+    sentence = f"The cluster would not be complete, because no step starts {names}. {ASK_STATUS}"
+    return with_code(sentence, "quorum")
 
 
 def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:

@@ -36,7 +36,7 @@ aether_balancer_delay: 4
 aether_balancer_checks: 5
 aether_before_member: ''
 aether_after_member: ''
-aether_drain: never
+aether_drain: auto
 aether_make_room: false
 aether_drain_allow: []
 aether_sync_attempts: 8

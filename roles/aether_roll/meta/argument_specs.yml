@@ -201,12 +201,12 @@ argument_specs:
           as the tasks of O(aether_before_member).
       aether_drain:
         type: str
-        choices: [never, when_possible, always]
-        default: never
+        choices: [auto, never, when_possible, always]
+        default: auto
         description: >-
-          Drain each member before it stops, which keeps a slice with a single instance running. If
-          a drain fails, V(when_possible) goes on without it, and V(always) fails the playbook. You
-          do not need this with O(aether_graceful), which drains anyway.
+          Whether to drain each member before it stops. V(auto) follows O(aether_graceful), and
+          V(never) switches that off. The other two also drain without it. If a drain fails,
+          V(when_possible) goes on without it, and V(always) fails the playbook.
       aether_make_room:
         type: bool
         default: false

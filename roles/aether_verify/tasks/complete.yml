@@ -10,6 +10,6 @@
     members: "{{ aether__run_end.members or omit }}"
     retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
-  when: not ansible_check_mode
+  when: aether__run_end.awaits_members
   register: aether__health
   failed_when: lookup('pragmatica.aether._gate', 'stays_incomplete')

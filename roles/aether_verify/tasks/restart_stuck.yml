@@ -23,7 +23,7 @@
   throttle: 1
   when: aether_node_id | default(inventory_hostname) in aether__run_end.plain_restarts
 
-# Hooks need the member's own batch. So a graceful run leaves these to the advice at its end.
+# Hooks need the member's own batch. So a graceful run with hooks leaves these to the advice at its end.
 - name: Restart members of the other batches
   pragmatica.aether.aether_node:
     name: "{{ aether__item.id }}"
@@ -34,7 +34,7 @@
   loop_control: {loop_var: aether__item, label: "{{ aether__item.id }}"}
   vars: {aether__stands_in: true}
   when:
-    - aether__item.id in aether__run_end.plain_restarts
+    - aether__item.id in aether__run_end.delegated_restarts
     - aether__item.host in aether__other_batches | default([])
 
 - name: Find out whether another restart may follow

@@ -4,8 +4,8 @@
 ---
 roles/aether_verify/tasks/complete.yml:
   Wait until the cluster is complete:
-    runs: {ansible_check_mode: false}
-    skips: {ansible_check_mode: true}
+    runs: {aether__run_end.awaits_members: true}
+    skips: {aether__run_end.awaits_members: false}
     fails:
       - aether__health.failed: true
         aether__health.failure.restart: []
@@ -57,7 +57,7 @@ roles/aether_verify/tasks/restart_stuck.yml:
   Restart members of the other batches:
     runs:
       aether__item.id: n2
-      aether__run_end.plain_restarts: [n2]
+      aether__run_end.delegated_restarts: [n2]
       aether__item.host: h2
       aether__other_batches: [h2]
     skips:

@@ -62,6 +62,7 @@ playbooks/scale_slices.yml:
       - aether__scaled.failure.kind: routes_at_risk
     skips:
       - aether_graceful: false
+      - aether_drain: never
       - aether__scaled.restart: null
       - aether__scaled.failure.kind: timeout
       - aether_window: '02:00-03:00'

@@ -30,7 +30,7 @@ from .rollback import carry_out_or_roll_back
 
 ARGUMENT_SPEC = {
     **RULE_SPEC,
-    **options(leaving=[], most_instances=0, allow_lost_routes=False, command="ansible-playbook"),
+    **options(leaving=[], most_instances=0, command="ansible-playbook"),
     **options(has_shrunk=False),
     "counts": {"type": "dict", "default": {}},
 }
@@ -75,10 +75,8 @@ def _make_room(params: Options, session: Session, plan: CountPlan) -> Data:
     """Lower the counts for all drains of a graceful removal."""
     look = session.last
     before = look.layout.targets
-    # A removal that has begun, also with drains by hand, or that takes a dead member out, must end.
     is_untouched = look.holds("complete") and look.layout.on_duty >= set(params["leaving"])
-    is_required = is_untouched and not params["allow_lost_routes"]
-    room = Room(params["most_instances"], plan.to_lower(), params["leaving"], is_required)
+    room = Room(params["most_instances"], plan.to_lower(), params["leaving"], is_untouched)
     drained: set[str] = set()
     after = {**before, **room.counts(before)}
     if not session.check_mode:

@@ -41,7 +41,7 @@ def test_a_plan_refuses_variables_that_nothing_has_checked():
     hostvars = {"n1": {"aether_drain": "sometimes", "aether_java_version": "new"}}
     (n1,) = for_plan(inventory(hostvars), check=True)
     assert n1["errors"] == [
-        "aether_drain of n1 is 'sometimes'. Use never or when_possible or always.",
+        "aether_drain of n1 is 'sometimes'. Use auto or never or when_possible or always.",
         "aether_java_version of n1 is 'new'. Use a whole number.",
     ]
     (n1,) = for_plan(inventory({"n1": dict(hostvars["n1"], aether__inventory={})}), check=True)

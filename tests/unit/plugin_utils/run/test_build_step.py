@@ -204,6 +204,7 @@ def test_only_a_required_drain_fails_the_step(drain, is_required):
     [
         ({}, {}, True, False),
         ({}, {"skips_drains": True}, False, False),
+        ({"aether_drain": "never"}, {}, False, False),
         ({"aether_drain": "always"}, {}, True, True),
         ({"aether_drain": "when_possible"}, {}, True, False),
         ({"aether_drain": "when_possible"}, {"api": "runbook"}, True, True),
