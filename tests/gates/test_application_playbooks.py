@@ -69,3 +69,17 @@ def test_the_offered_list_of_losses_is_accepted_on_the_command_line(hosts):
     refusal = hosts.run("pragmatica.aether.save_state")
     (offered,) = set(re.findall(r"aether_state_allow=[\w,]+", refusal.output))
     assert hosts.run("pragmatica.aether.save_state", "-e", offered).code == 0
+
+
+def test_an_unchecked_replacement_is_refused_and_the_named_option_passes(hosts):
+    shop = build(hosts.folder, "shop", "cart", "/cart/count")
+    assert hosts.run("pragmatica.aether.deploy", "-e", shop, *QUICK).code == 0
+    routes = [("GET", "/cart/count", "public")]
+    slice_jar(hosts.folder / "cart-2.jar", artifact("cart", "2.0.0"), routes=routes)
+    (hosts.folder / "shop.toml").write_text(blueprint("shop", "2.0.0", cart=3))
+    refused = hosts.run("pragmatica.aether.deploy", "-e", shop, "--check", *QUICK)
+    assert refused.code != 0
+    assert "Set aether_check_path" in words(refused)
+    assert "aether_deploy_allow=no_check_path) [no_check_path]" in words(refused)
+    consent = ("-e", "aether_deploy_allow=no_check_path")
+    assert hosts.run("pragmatica.aether.deploy", "-e", shop, *consent, *QUICK).code == 0
