@@ -5,6 +5,8 @@
 # For TLS with the API of the runbook: create a private authority in the folder aether_tls_own_ca of the controller, or renew the certificate of the plays.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
+  vars:
+    aether__writes: [aether_tls_own_ca]
 
 - name: Create the private authority and the certificate of the playbooks
   hosts: "{{ aether_group | default('aether_nodes') }}"

@@ -99,6 +99,7 @@ class ActionModule(ActionBase):
             self._wishes = wishes_of(strict if command.is_own else ())
             if {"deploy", "scale_slices"}.intersection(command.plays):
                 self._wishes.append(COUNTS)
+            self._wishes += self._inventory.variable("aether__writes") or []
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             self._note_job()
