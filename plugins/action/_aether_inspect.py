@@ -42,6 +42,6 @@ class ActionModule(ActionBase):
 
         if not arguments.get("lock"):
             seen = visit(None)
-            is_gate = task_vars.get("aether__checks_identity")
+            is_gate = HostResults(task_vars).checks_identity
             return {**seen, **failure_of_visit(inventory, seen)} if is_gate else seen
         return as_this_run(RemoteHost(self, task_vars), arguments["lock"], visit)

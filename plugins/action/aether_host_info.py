@@ -72,7 +72,7 @@ class ActionModule(ActionBase):
             result["clock"].update(sent=sent, received=time.time())
         if "ports" in result:  # later tasks do not know the variables that the role was given
             result["wants"] = wanted(inventory.variables_of(inventory.here.host))
-        if task_vars.get("aether__checks_identity"):
+        if HostResults(task_vars).checks_identity:
             result.update(failure_of_visit(inventory, result))
         return result
 

@@ -40,6 +40,7 @@ from ..plugin_utils.inventory.variables import wrong_variables
 from ..plugin_utils.inventory.window import window
 from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.report.change_report import why_not_writable
+from ..plugin_utils.run_state import HostResults
 
 
 class ActionModule(ActionBase):
@@ -99,7 +100,7 @@ class ActionModule(ActionBase):
             self._wishes = wishes_of(strict if command.is_own else ())
             if {"deploy", "scale_slices"}.intersection(command.plays):
                 self._wishes.append(COUNTS)
-            self._wishes += self._inventory.variable("aether__writes") or []
+            self._wishes += HostResults(self._inventory.here).written_places
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             self._note_job()

@@ -302,6 +302,16 @@ class HostResults:
         return [member["id"] for member in members if member["healthy"]]
 
     @property
+    def checks_identity(self) -> bool:
+        """A task sets this if its visit must refuse a host with another node."""
+        return bool(self._variables.get("aether__checks_identity"))
+
+    @property
+    def written_places(self) -> Sequence[str]:
+        """A playbook names here the variables of the places that only it writes to."""
+        return self._variables.get("aether__writes") or []
+
+    @property
     def stands_in(self) -> bool:
         """A task sets this if it does the work of the host to which it is delegated."""
         return bool(self._variables.get("aether__stands_in"))

@@ -65,7 +65,8 @@ argument_specs:
         default: []
         description: >-
           More options for the node's JVM. In a list, each entry is one argument, even if it
-          contains blanks. A string may hold several options.
+          contains blanks. A string may hold several options, with quotes around a value that has
+          blanks. For a value with quotes or backslashes, use a list.
       aether_config:
         type: dict
         default: {}
@@ -95,7 +96,9 @@ argument_specs:
       aether_extra_env:
         type: dict
         default: {}
-        description: Environment variables of the node, written to a file that only root reads.
+        description: >-
+          Environment variables of the node, written to a file that only root reads. Put quotes
+          around a value that YAML would read as something else, such as C(1.10) or C(yes).
       aether_sync_interval_ms:
         type: int
         default: 300
