@@ -291,7 +291,7 @@ deploy:
     default: false
     description: >-
       Deploy even if the access control of the application's port would lock the users of a route
-      out. It never opens a protected route.
+      out, or would open a route for signed-in users to everybody. It never opens a route with a role.
   aether_deploy_allow:
     type: list
     elements: str
@@ -299,7 +299,8 @@ deploy:
     description: >-
       Codes of refusals that you want treated as warnings, such as V(no_section) or V(lost_messages). A refusal names
       this variable if it can be overridden. With V(baseline), you state that the table
-      C(aether_schema_history) has a row for each migration that was applied.
+      C(aether_schema_history) has a row for each migration that was applied. V(open_route) lets everybody use the
+      routes for signed-in users, and belongs in the inventory, because restarts, restores and the keepers need it, too.
   aether_allow_standby:
     type: bool
     default: false

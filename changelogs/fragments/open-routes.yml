@@ -11,13 +11,17 @@ security_fixes:
     The April builds apply ``[security.overrides]`` of a blueprint on one member only. ``status`` now
     reports a deployed blueprint with that section, if the cluster keeps its file. Check whether
     you rely on it to protect a route.
+minor_changes:
+  - >-
+    aether_artifact, aether_info, aether_plan_info, aether_state - the option ``allow_open_routes`` accepts
+    open routes for signed-in users. By default it follows ``aether_deploy_allow``.
 breaking_changes:
   - >-
-    ``aether_allow_closed_routes`` and the value ``open_route`` of ``aether_deploy_allow`` no longer let
-    you deploy a route for signed-in users into a cluster with ``aether_app_access: public``. While a
-    protected route is open, ``verify`` fails, no playbook starts a node in that mode, and the keepers
-    restore nothing. Before you upgrade the keepers, set ``aether_app_access`` to ``api_key`` or ``jwt``,
-    or declare the route as ``public`` in its slice.
+    While ``aether_app_access: public`` opens a protected route, ``verify`` fails, no playbook starts a node
+    in that mode, and the keepers restore nothing. Before you upgrade the keepers, set ``aether_app_access``
+    to ``api_key`` or ``jwt``, or declare the route as ``public`` in its slice. To keep routes for signed-in
+    users open, put ``open_route`` into ``aether_deploy_allow`` of the inventory instead. No option opens a
+    route with a role.
   - >-
     deploy, aether_deploy, aether_blueprint - a blueprint with ``[security.overrides]`` is refused on the
     April builds. Move these rules into the ``routes.toml`` of the slices. A saved state with such a

@@ -38,6 +38,7 @@ attributes:
     description: Shows no difference.
 extends_documentation_fragment:
   - pragmatica.aether.connection
+  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

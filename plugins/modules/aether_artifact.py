@@ -54,6 +54,7 @@ seealso:
     description: Copy the JARs and deploy the blueprint in one task.
 extends_documentation_fragment:
   - pragmatica.aether.connection
+  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

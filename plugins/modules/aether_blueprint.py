@@ -110,7 +110,7 @@ options:
   allow:
     description:
       - Codes of refusals that become warnings, as for M(pragmatica.aether.aether_deploy).
-      - This module predicts only V(no_routes) and V(scheduled_task), from the JARs that the cluster has.
+      - This module predicts only V(no_routes), V(open_route) and V(scheduled_task), from the JARs that the cluster has.
       - V(only_instance) lets a slice with one instance run twice for a while, if that keeps its routes while other
         instances unload. O(allow_lost_routes) allows that, too. It was added in version 0.15.0.
     type: list

@@ -127,7 +127,8 @@ options:
   allow_closed_routes:
     description: >-
       Deploy even if the access control of the application's port would lock the users of a route
-      out. It never opens a protected route.
+      out, or would open a route for signed-in users to everybody. It never opens a route with a
+      role.
     type: bool
     default: false
   allow:
@@ -139,7 +140,8 @@ options:
         V(lost_messages) replaces a running subscriber. V(small_heap) deploys although the metrics
         will fill the heap. A rollback needs none of these. They were added in version 0.15.0.
       - V(only_instance) is only for M(pragmatica.aether.aether_blueprint).
-      - V(open_route) has no effect since version 0.15.0.
+      - V(open_route) lets everybody use the routes for signed-in users. It never opens a route
+        with a role.
       - V(baseline) states that the table C(aether_schema_history) has a row for each migration
         that a baseline has marked as done. It was added in version 0.15.0.
     type: list

@@ -128,6 +128,7 @@ seealso:
     description: List the deployed applications and their database migrations.
 extends_documentation_fragment:
   - pragmatica.aether.connection
+  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
@@ -278,7 +279,8 @@ routes:
     - C(lost), the routes that a member answers with 404, each entry with C(artifact), C(node) and C(routes).
     - C(lost_messages), slices that have lost a subscription, or that publish to a wrong topic (added in 0.8.0).
     - C(problems), sentences about both, and about members that cannot be checked. Empty if requests and messages reach every slice.
-    - C(open), sentences about protected routes that everybody can use (added in 0.15.0).
+    - C(open), sentences about protected routes that everybody can use, except those of
+      O(allow_open_routes) (added in 0.15.0).
     - C(at_risk), slices that are known on only one of their hosts. C(extra_instances), slices with more instances than wanted, to keep routes reachable.
   returned: always
   type: dict

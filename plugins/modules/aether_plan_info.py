@@ -155,6 +155,7 @@ options:
     default: fail
 extends_documentation_fragment:
   - pragmatica.aether.connection
+  - pragmatica.aether.open_routes
   - pragmatica.aether.hosts
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

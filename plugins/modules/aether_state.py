@@ -129,6 +129,7 @@ seealso:
     description: Set configuration overrides and logging levels.
 extends_documentation_fragment:
   - pragmatica.aether.connection
+  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

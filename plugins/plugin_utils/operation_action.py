@@ -53,6 +53,7 @@ from .ansible_compat.support import lacking
 from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
 from .hosts.former_ports import former_ports
+from .inventory.app_access import allows_open_routes
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
 from .inventory.variables import as_list, refusing
@@ -182,6 +183,10 @@ class OperationAction(ActionBase):
             known = {**members, **known, "retired": inventory.retired()}
         if "command" in spec:
             known["command"] = inventory.command()
+        if "allow_open_routes" in spec:
+            everyone = (inventory.here, *inventory.nodes)
+            usable = (host for host in everyone if not host.wrong("aether_deploy_allow"))
+            known["allow_open_routes"] = any(map(allows_open_routes, usable))
         return {**plain(known), **refusing(self.prepared)(found, inventory)}
 
     def _members(self, inventory: Inventory, wanted: Any) -> Data:

@@ -39,10 +39,10 @@ def four(tmp_path):
         yield form_with_keys(local_hosts)
 
 
-def deploy_route_for_admins(hosts):
+def deploy_protected_route(hosts, security="role:admin"):
     books = artifact("books")
     repository = hosts.folder / "repository"
-    slice_jar(repository / path_of(books), books, routes=[("GET", "/books", "role:admin")])
+    slice_jar(repository / path_of(books), books, routes=[("GET", "/books", security)])
     for node in hosts.cluster.nodes.values():
         node.settings.local = str(repository)
     hosts.cluster.post("n1", "/api/blueprint", blueprint("office", books=2))
@@ -59,8 +59,8 @@ def deploy_route_for_admins(hosts):
     ],
 )
 def test_no_node_gets_public_access_beside_a_protected_route(hosts, playbook):
-    deploy_route_for_admins(hosts)
-    hosts.variables["aether_app_access"] = "public"
+    deploy_protected_route(hosts)
+    hosts.variables.update(aether_app_access="public", aether_deploy_allow=["open_route"])
     run = hosts.run(playbook)
     assert "GET /books (role:admin)" in run.failures[0].message
     assert "[open_route]" in run.failures[0].message
@@ -69,8 +69,21 @@ def test_no_node_gets_public_access_beside_a_protected_route(hosts, playbook):
 
 
 @pytest.mark.slow
+def test_the_inventory_may_consent_to_open_routes_for_signed_in_users(hosts):
+    deploy_protected_route(hosts, "authenticated")
+    hosts.cluster.nodes["n2"].settings.shown["app-http.security_mode"] = "jwt"
+    hosts.variables["aether_app_access"] = "public"
+    commands = [("pragmatica.aether.verify",), ("pragmatica.aether.rolling_restart", "--check")]
+    for command in commands:
+        assert "[open_route]" in hosts.run(*command).failures[0].message
+    hosts.variables["aether_deploy_allow"] = ["open_route"]
+    for command in commands:
+        assert hosts.run(*command).code == 0
+
+
+@pytest.mark.slow
 def test_verify_fails_while_a_route_is_open(hosts):
-    deploy_route_for_admins(hosts)
+    deploy_protected_route(hosts)
     hosts.cluster.nodes["n2"].settings.shown["app-http.security_mode"] = "jwt"
     assert "[open_route]" in hosts.run("pragmatica.aether.verify").failures[0].message
 

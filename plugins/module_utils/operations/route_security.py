@@ -6,19 +6,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from ..basics.errors import AetherError
 from ..basics.findings import Finding
+from ..basics.options import options
 from ..basics.release import ALPHA
 from ..basics.text_files import toml
 from ..cluster.blueprints import Blueprint
 from ..cluster.needs import Route, settings_in
-from ..cluster.open_routes import already_open
+from ..cluster.open_routes import already_open, beyond_consent
 from ..saving.blueprint_files import from_note, note_of
 from .session import Session
 from .via_leader import ask_members
 
+CONSENT_SPEC = options(allow_open_routes=False)
 MOVE_RULES = (
     "Aether applies them on one member only, until that restarts. Set the security of these routes"
     " in the routes.toml of their slices, and deploy the blueprint without that section."
@@ -38,10 +40,15 @@ def public_members(session: Session) -> list[str]:
     return members
 
 
+def to_protect(session: Session, routes: Sequence[Route]) -> Sequence[Route]:
+    """Leave out the routes that the user has consented to open."""
+    return beyond_consent(routes) if session.params.get("allow_open_routes") else routes
+
+
 def read_open_routes(session: Session) -> list[str]:
     """Say which protected routes everybody can use, on the members that answer."""
     members, _troubles = _ask_for_access(session)
-    return already_open(served_by(session, members), members)
+    return already_open(to_protect(session, served_by(session, members)), members)
 
 
 def served_by(session: Session, members: Collection[str]) -> list[Route]:

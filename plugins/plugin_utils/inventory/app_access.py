@@ -14,6 +14,16 @@ def has_keys(variables: Variables) -> bool:
     return in_environment or bool(value_of("aether_api_keys", variables))
 
 
+def allows_open_routes(variables: Variables) -> bool:
+    """Tell whether the user consents that everybody can use the routes for signed-in users.
+
+    aether_allow_closed_routes is for one deployment, of which a switchover is a kind.
+    """
+    if variables.get("aether_to") and value_of("aether_allow_closed_routes", variables):
+        return True
+    return "open_route" in value_of("aether_deploy_allow", variables)
+
+
 def is_public(variables: Variables) -> bool:
     """Tell whether the node gets aether_app_access: public. Without API keys that has no effect."""
     return value_of("aether_app_access", variables) == "public" and has_keys(variables)

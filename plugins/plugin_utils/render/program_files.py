@@ -22,6 +22,7 @@ from ...module_utils.host.states.state_folder import checked_folder
 from ...module_utils.host.system.systemd import PLAIN
 from ..collection_version import collection_version
 from ..hosts.disks import jar_folder_of
+from ..inventory.app_access import allows_open_routes
 from ..inventory.cluster import Member
 from ..inventory.paths import ROOT
 from ..inventory.variables import Variables, value_of
@@ -91,6 +92,8 @@ def keeper_files(
     connection = options_of(cluster, value_of("aether_api", variables))
     if former_ports:
         connection["former_ports"] = dict(former_ports)
+    if allows_open_routes(variables):
+        connection["allow_open_routes"] = True
 
     def of(name: str) -> Any:
         return value_of("aether_" + name, variables)

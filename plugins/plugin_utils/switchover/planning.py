@@ -38,7 +38,7 @@ from ...module_utils.saving import saved
 from ...module_utils.saving.agreement import node_of
 from ..hosts.facts import wrong_settings
 from ..hosts.inventory_jar import jar_checksum
-from ..inventory.app_access import is_public
+from ..inventory.app_access import allows_open_routes, is_public
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
 from ..inventory.window import window
@@ -105,7 +105,10 @@ class Planner:
     def _predictions(self) -> tuple[list[Finding], list[str]]:
         """The refusals and the warnings that the deployment would only find on a built target."""
         findings = self._applications.findings() if self._applications else ()
-        return refusals_and_warnings(findings, self.groups.option("aether_deploy_allow"))
+        allowed = set(self.groups.option("aether_deploy_allow"))
+        if any(map(allows_open_routes, self.groups.nodes(self.groups.target))):
+            allowed.add("open_route")
+        return refusals_and_warnings(findings, allowed)
 
     @cached_property
     def _findings(self) -> list[Finding]:

@@ -18,7 +18,7 @@ from ...cluster.open_routes import opened_by_slices
 from ...cluster.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar, verify
 from ...host.jars.slice_jar import read_slice
-from ..route_security import public_members
+from ..route_security import CONSENT_SPEC, public_members, to_protect
 from ..session import Session, common_result
 from ..via_leader import bad_input, failing_with, key_refusals, refused
 from .jars import Jars, sha1_of, unlisted_members
@@ -27,6 +27,7 @@ FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 ARGUMENT_SPEC = {
     **required(artifact="str", src="path"),
     **options(overwrite=False, allow_starting=False, timeout=30.0),
+    **CONSENT_SPEC,
 }
 
 
@@ -58,7 +59,7 @@ def run(params: Options, session: Session) -> Data:
     found += unlisted_members(session)
     if name in look.layout.targets:  # its next instance loads this JAR
         with suppress(UnfitJar):
-            routes = read_slice(Path(params["src"])).routes
+            routes = to_protect(session, read_slice(Path(params["src"])).routes)
             found += opened_by_slices(routes, public_members(session))
     if jars.is_uploaded:
         found += unsafe_to_write(look, params["allow_starting"])

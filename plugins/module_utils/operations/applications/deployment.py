@@ -167,7 +167,7 @@ def _policy_of(params: Options) -> Policy:
 
 
 def _allowed_predictions(params: Options) -> set[str]:
-    about_routes = ("closed_route",) if params["allow_closed_routes"] else ()
+    about_routes = ("closed_route", "open_route") if params["allow_closed_routes"] else ()
     return {*params["allow"], *about_routes}
 
 

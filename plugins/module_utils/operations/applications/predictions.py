@@ -18,7 +18,7 @@ from ...basics.findings import WARNING, Finding
 from ...basics.names import base
 from ...cluster.needs import Manifest
 from ...cluster.new_version import NewVersion, topics_of
-from ...cluster.open_routes import opened_by_slices
+from ...cluster.open_routes import CONSENT, opened_by_slices
 from ...cluster.shared_routes import taken_routes
 from ...cluster.slice_plan import SlicePlan
 from ...host.jars.slice_jar import UnfitJar, read_slice
@@ -34,7 +34,7 @@ PREDICTIONS = (
     *("lost_messages", "no_check_path", "only_instance", "small_heap"),
     *("scheduled_task", "values", "baseline"),
 )
-ALLOW_CHOICES = sorted([*PREDICTIONS, "open_route"])  # that one is accepted, and lifts nothing
+ALLOW_CHOICES = sorted([*PREDICTIONS, "open_route"])  # that one only without a role
 ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": ALLOW_CHOICES}
 
 
@@ -46,20 +46,24 @@ def refusals_and_warnings(
     That has the codes of all predictions, because a variable has only one value in a command.
     """
     findings = list(findings)
-    predicted = [f for f in findings if f.code in PREDICTIONS and f.level != WARNING]
-    codes = sorted({f.code for f in predicted if not f.option})
+    predicted = [f for f in findings if _can_be_allowed(f) and f.level != WARNING]
+    codes = sorted({f.code for f in predicted if f.option in (None, CONSENT)})
     override = f"aether_deploy_allow={','.join(codes)}"
     refusals = []
     warnings = []
     for finding in findings:
-        is_allowed = finding.code in allowed and finding.code in PREDICTIONS
+        is_allowed = finding.code in allowed and _can_be_allowed(finding)
         if is_allowed or finding.level == WARNING:
             warnings.append(with_code(finding.sentence, finding.code))
-        elif finding.code in PREDICTIONS and not finding.option:
+        elif _can_be_allowed(finding) and finding.option in (None, CONSENT):
             refusals.append(replace(finding, option=override))
         else:
             refusals.append(finding)
     return refusals, warnings
+
+
+def _can_be_allowed(finding: Finding) -> bool:
+    return finding.code in PREDICTIONS or finding.option == CONSENT
 
 
 def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:

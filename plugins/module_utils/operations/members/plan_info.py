@@ -31,6 +31,7 @@ from ...host.config.config_rules import KEY_ROLES
 from ..applications.count_plan import RULE_SPEC, rule_of
 from ..generation import Generation
 from ..measuring import estimate, measure, measure_again
+from ..route_security import CONSENT_SPEC
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, capacity_report, machines_of
 from ..via_leader import key_refusals, refused
@@ -73,6 +74,7 @@ CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_rest
 ARGUMENT_SPEC: Data = {
     "change": {"required": True, "choices": CHANGES},
     **options("dict", hosts=[]),
+    **CONSENT_SPEC,
     "profile": PROFILE_SPEC,
     **RULE_SPEC,
     **options(remove=[], remove_dead=False, keep_lists=False, purge=False, replace=""),

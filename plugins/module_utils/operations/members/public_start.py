@@ -23,11 +23,11 @@ from ...saving.choice import choose
 from ...saving.host_states import HostStates
 from ..applications.jars import Jars
 from ..applications.predictions import read_manifests
-from ..route_security import is_april, served_by
+from ..route_security import CONSENT_SPEC, is_april, served_by, to_protect
 from ..session import Session, common_result
 from ..via_leader import refused
 
-ARGUMENT_SPEC = required(node="str")
+ARGUMENT_SPEC = {**required(node="str"), **CONSENT_SPEC}
 
 
 def run(params: Options, session: Session) -> Data:
@@ -48,7 +48,7 @@ def opened_by_steps(
     return opened_by_start(_routes(session, look, hosts), nodes) if nodes else []
 
 
-def _routes(session: Session, look: Look, hosts: Sequence[Host] = ()) -> list[Route]:
+def _routes(session: Session, look: Look, hosts: Sequence[Host] = ()) -> Sequence[Route]:
     """Collect the routes of the slices that run, or else of those that the hosts have saved.
 
     The JARs count too, because the members may have forgotten a route that still answers.
@@ -65,4 +65,4 @@ def _routes(session: Session, look: Look, hosts: Sequence[Host] = ()) -> list[Ro
     routes = served_by(session, [view.id for view in look.answering])
     for manifest in read_manifests(jars, slices).values():
         routes += manifest.routes
-    return routes
+    return to_protect(session, routes)

@@ -45,7 +45,7 @@ from ...saving.tasks import Task
 from ..applications.count_plan import count_members, plan_counts
 from ..applications.jars import Jars, unlisted_members
 from ..best_effort import best_effort
-from ..route_security import public_members
+from ..route_security import CONSENT_SPEC, public_members, to_protect
 from ..routes import read_routing
 from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
@@ -62,6 +62,7 @@ ARGUMENT_SPEC: Data = {
     **options("path", blueprint_files=[], copy=""),
     **options(cluster="aether", source="", packed=False, since=0.0, timeout=60.0, stable_for=0.5),
     **options(overwrite=False, allow_starting=False, keep_newer=False, max_instances=0),
+    **CONSENT_SPEC,
 }
 SHOWS_AFTER = 10.0  # seconds
 
@@ -398,7 +399,8 @@ class Restore:
         routes = [route for manifest in manifests.values() for route in manifest.routes]
         # A missing JAR alone must not keep a cluster that has restarted from its own state.
         is_own_state = self.params["keep_newer"] or self.params["since"]
-        return opened_by_slices(routes, members, () if is_own_state else slices - manifests.keys())
+        unread = () if is_own_state else slices - manifests.keys()
+        return opened_by_slices(to_protect(self.session, routes), members, unread)
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""

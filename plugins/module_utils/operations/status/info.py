@@ -40,7 +40,7 @@ from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
 from ..members.hung_nodes import with_causes
 from ..members.quorum_check import holds
-from ..route_security import read_open_routes, read_stored_overrides
+from ..route_security import CONSENT_SPEC, read_open_routes, read_stored_overrides
 from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
@@ -78,6 +78,7 @@ ARGUMENT_SPEC = {
     **options(settle_timeout=0.0, wait_for=[], timeout=60.0, keeper_port=0),
     **options(command="ansible-playbook", compare=False, moved=[]),
     **options("dict", hosts=[]),
+    **CONSENT_SPEC,
     "gather": {
         "type": "list",
         "elements": "str",

@@ -36,6 +36,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     as_note,
     note_of,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.app_access import (
+    allows_open_routes,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     node_findings,
 )
@@ -53,7 +56,9 @@ KEY = "key-of-the-operators"
 CART = "org.example:cart:1.0.0"
 TEXT = SHOP % ("1.0.0", "1.0.0")
 OVERRIDES = '\n[security.overrides]\n"GET /cart/all" = "role:admin"\n'
-PROTECTED = ["authenticated", "role:admin", "role:service"]
+ROLES = ["role:admin", "role:service"]
+CONSENT = "aether_deploy_allow=open_route"
+ALLOWED = {"allow_open_routes": True}
 
 
 class Shop:
@@ -78,16 +83,18 @@ class Shop:
         given = {"api_key": KEY, "folder": str(self.folder), **options}
         return run(operation, self.cluster, self.disks, **given)
 
-    def refusal(self, operation, code="open_route", **options):
+    def refusal(self, operation, code="open_route", offers=None, **options):
         with pytest.raises(AetherError) as error:
             self.task(operation, **options)
         refusals = {refusal["code"]: refusal for refusal in error.value.data["refusals"]}
-        assert refusals[code]["option"] is None
+        assert refusals[code]["option"] == offers
+        assert ("aether_deploy_allow" in refusals[code]["sentence"]) == bool(offers)
         return refusals[code]["sentence"]
 
     def build(self, security, more=""):
         """Return the options of deploy."""
         routes = [("GET", "/cart/count", "public"), ("GET", "/cart/all", security)]
+        routes.append(("GET", "/cart/mine", "authenticated" if security in ROLES else "public"))
         slice_jar(self.folder / "cart-1.0.0.jar", CART, (), routes)
         (self.folder / "shop.toml").write_text(TEXT + more)
         return {"src": str(self.folder / "shop.toml"), "allow_closed_routes": True, **QUICK}
@@ -120,10 +127,10 @@ def shop_in(folder, public=()):
         yield Shop(cluster, folder, public)
 
 
-def test_no_option_lets_a_deployment_open_a_route(tmp_path):
+def test_no_option_lets_a_deployment_open_a_route_with_a_role(tmp_path):
     everything = {"allow": predictions.ALLOW_CHOICES}
     with shop_in(tmp_path, public=["n2"]) as shop:
-        for security in PROTECTED:
+        for security in ROLES:
             sentence = shop.refusal(deploy, **shop.build(security), **everything)
             assert f"GET /cart/all ({security})" in sentence
             assert "in effect on n2." in sentence
@@ -131,6 +138,45 @@ def test_no_option_lets_a_deployment_open_a_route(tmp_path):
         shop.upload("role:admin")
         assert "role:admin" in shop.refusal(blueprint, content=TEXT, **everything)
         assert shop.answer("n2") == 404
+
+
+@pytest.mark.lengthy
+def test_routes_for_signed_in_users_need_the_consent(tmp_path):
+    path = str(tmp_path / "saved")
+    with shop_in(tmp_path / "first", public=["n1", "n2", "n3"]) as shop:
+        release = shop.build("authenticated")
+        unasked = {**release, "allow_closed_routes": False}
+        sentence = shop.refusal(deploy, offers=CONSENT, **unasked)
+        assert sentence.index("api_key") < sentence.index("open_route")
+        shop.task(deploy, check_mode=True, **unasked, allow=["open_route"])
+        shop.upload("authenticated")
+        shop.refusal(blueprint, offers=CONSENT, content=TEXT)
+        assert shop.task(blueprint, check_mode=True, content=TEXT, allow=["open_route"])["changed"]
+        shop.task(deploy, **release)
+        assert shop.answer("n2") == 200
+        for operation, options in ((plan_info, shop.plan(["n2"])), (public_start, {"node": "n4"})):
+            shop.refusal(operation, offers=CONSENT, **options)
+            shop.task(operation, **options, **ALLOWED)
+        assert shop.task(info)["routes"]["open"]
+        assert shop.task(info, **ALLOWED)["routes"]["open"] == []
+        shop.task(state, state="saved", path=path)
+    with shop_in(tmp_path / "second", public=["n2"]) as shop:
+        shop.refusal(state, offers=CONSENT, path=path, keep_newer=True)
+        shop.task(state, path=path, keep_newer=True, **ALLOWED)
+        assert shop.answer("n2") == 200
+
+
+@pytest.mark.parametrize(
+    ("variables", "is_allowed"),
+    [
+        ({}, False),
+        ({"aether_deploy_allow": "no_routes,open_route"}, True),
+        ({"aether_allow_closed_routes": True}, False),
+        ({"aether_allow_closed_routes": True, "aether_to": "green"}, True),
+    ],
+)
+def test_which_variables_consent(variables, is_allowed):
+    assert allows_open_routes(variables) == is_allowed
 
 
 @pytest.mark.lengthy
@@ -153,7 +199,8 @@ def test_no_node_starts_as_a_public_one_beside_a_protected_route(tmp_path, monke
         assert shop.answer("n2", **{"X-API-Key": KEY}) == 403
         for change in ("restart", "full_restart"):
             assert "n3 would start" in shop.refusal(plan_info, **shop.plan(["n3"], change))
-        assert "n4 would start" in shop.refusal(public_start, node="n4")
+        assert "n3 would start" in shop.refusal(plan_info, **shop.plan(["n3"]), **ALLOWED)
+        assert "n4 would start" in shop.refusal(public_start, node="n4", **ALLOWED)
         monkeypatch.setattr(v1, "served_routes", lambda *_asked: [])  # they have forgotten it
         assert "GET /cart/all" in shop.refusal(plan_info, **shop.plan(["n3"]))
 
@@ -175,7 +222,7 @@ def test_status_names_an_open_route_and_its_cure_is_accepted(tmp_path):
     with shop_in(tmp_path, public=["n2"]) as shop:
         shop.apply_by_hand("role:admin")
         assert (shop.answer("n1"), shop.answer("n2")) == (401, 200)
-        status = shop.task(info)
+        status = shop.task(info, **ALLOWED)
         (sentence,) = status["routes"]["open"]
         assert "GET /cart/all (role:admin)" in sentence
         assert {"sentence": sentence, "play": "rolling_restart"} in status["attention"]
@@ -190,7 +237,9 @@ def test_a_restore_opens_no_route(tmp_path):
         shop.task(state, state="saved", path=path, allow=["blueprint"])
     with shop_in(tmp_path / "public", public=["n3"]) as shop:
         for as_a_keeper in (False, True):
-            assert "role:service" in shop.refusal(state, path=path, keep_newer=as_a_keeper)
+            assert "role:service" in shop.refusal(
+                state, path=path, keep_newer=as_a_keeper, **ALLOWED
+            )
         assert shop.answer("n3") == 404
 
 

@@ -89,6 +89,15 @@ def test_the_program_answers_and_ends_when_its_files_change(program, tmp_path, m
     assert not keeper.is_alive()
 
 
+@pytest.mark.parametrize("allowed", [[], ["open_route"]])
+def test_the_keeper_connects_with_the_consent_to_open_routes(allowed):
+    settings = {"aether_cluster_name": "shop", "aether_deploy_allow": allowed}
+    members = [{"id": "n1", "endpoint": "n1=http://127.0.0.1:1", "address": "127.0.0.1"}]
+    written = {file["path"]: file for file in keeper_files(settings, members, "n1")}
+    config = json.loads(written["/etc/aether-keeper/keeper.json"]["content"])
+    assert config["options"].get("allow_open_routes", False) == bool(allowed)
+
+
 def test_each_change_is_saved_on_every_host_and_comes_back_after_a_power_cut(hosts):
     cluster, before = hosts.cluster, hosts.saved("n1")
     assert before.counts == {CART: 2} and before.overrides == {"greeting": "hello"}
