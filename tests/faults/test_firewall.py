@@ -169,7 +169,7 @@ def test_no_node_starts_where_the_table_cannot_be_loaded(lab):
         refused = lab.play("site", THREE, ok=False)
     finally:
         lab.pool.exec("n2", "umount", "/usr/sbin/nft")
-    assert "on n2, nft has failed" in refused.text
+    assert "on n2, nft has failed" in refused.text, refused.tail(30)
     assert "aether_firewall: false" in refused.text
     assert not any(map(lab.runs, THREE))
 

@@ -29,6 +29,10 @@ SAVED = "org.example:shop"
 FORMER_UNIT = (
     "n1, n2, n3: the process runs with nothing, where the inventory has -XX:+ExitOnOutOfMemoryError"
 )
+NO_FILTER = (
+    "n1, n2, n3: the packet filter is missing or was changed, so strangers may reach the management"
+    " port and the cluster ports"
+)
 
 
 def proxies(name):
@@ -91,7 +95,7 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
 
         lab.more, before = {}, [lab.started(host) for host in THREE]
         shown = lab.play("status", THREE).text
-        assert "3 of 3 healthy" in shown and findings(shown) == [FORMER_UNIT], shown
+        assert "3 of 3 healthy" in shown and findings(shown) == [NO_FILTER, FORMER_UNIT], shown
         lab.play("site", THREE)
         assert [lab.started(host) for host in THREE] == before
         with lab.witness() as witness:
@@ -119,7 +123,7 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
             if play == "status":
-                assert findings(shown) == [FORMER_UNIT], shown
+                assert findings(shown) == [NO_FILTER, FORMER_UNIT], shown
             else:
                 assert "Needs attention" not in shown, shown
         assert "updated the keepers of n1, n2, n3" in shown
@@ -155,7 +159,8 @@ def test_a_recent_cluster_shows_no_drift_and_its_state_is_restored(tmp_path, com
         for play in ("status", "site"):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
-            assert not re.search(r"Needs attention|not_applied|not compared", shown), shown
+            assert not re.search(r"not_applied|not compared", shown), shown
+            assert findings(shown) == ([NO_FILTER] if play == "status" else []), shown
         lab.play("undeploy", THREE, given={"aether_blueprint": "org.example:shop:1.0.0"})
         lab.play("restore_state", THREE, given=state)
         assert lab.serves(THREE)
@@ -176,7 +181,7 @@ def test_certificates_that_0_8_0_has_issued_are_no_drift(tmp_path):
         lab.more = {}
         shown = lab.play("status", THREE).text
         assert "3 of 3 healthy" in shown and "not compared" not in shown, shown
-        assert findings(shown) == []
+        assert findings(shown) == [NO_FILTER]
 
 
 def test_keepers_of_0_14_0_work_beside_new_ones(tmp_path):

@@ -65,6 +65,10 @@ def test_a_new_address(lab, monkeypatch):
     lab.pool.exec("n3", "sh", "-c", script, "sh", former, new)
     monkeypatch.setitem(lab.ips, "n3", new)
     try:
+        lab.wait(lambda: "n3" not in lab.seen("n1") | lab.seen("n2"), "the filters to keep n3 out")
+        lab.wait(lambda: not lab.ready("n3"), "n3 to notice that", 90)
+        assert "n1, n2, n3: the packet filter admits other" in lab.play("status", THREE, *own).text
+        lab.play("site", THREE, *own)
         lab.wait(lambda: lab.seen("n3") == set(THREE), "n3 to see the others")
         status = lab.play("status", THREE, *own).text
         assert "can lose 0" in status and "has n3 at an old address, " + former in status, status

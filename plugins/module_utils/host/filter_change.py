@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import subprocess
 import time
 from typing import Any
 
@@ -97,7 +98,8 @@ class FilterChange:
         self._run(find_nft(), "-f", "-", script=f"{script}\n")
 
     def _run(self, *words: str, script: str | None = None) -> None:
-        code, _out, err = self._module.run_command(list(words), data=script)
-        if code != 0:
-            reason = next(iter(err.strip().splitlines()), "no reason given")
+        """Ansible's run_command would hide why nft has ended before it read the script."""
+        done = subprocess.run(words, input=script, capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            reason = next(iter(done.stderr.strip().splitlines()), "no reason given")
             raise OSError(f"{os.path.basename(words[0])} has failed ({reason})")

@@ -49,7 +49,7 @@ class WantedFilters:
         inventory = self._inventory
         exporters = inventory.groups.get(MONITORING, ())
         hosts = watching(exporters, inventory.hostvars, inventory.group)
-        hosts += [node.get("aether_via") for node in inventory.nodes]
+        hosts += [value_of("aether_via", node) for node in inventory.nodes]
         return sorted({host for host in hosts if host and host in inventory.hostvars})
 
     def before_steps(self, plan: RegisteredPlan) -> dict[str, Admission | None]:

@@ -32,11 +32,18 @@ def ipv4_addresses(entry: Entry) -> list[str]:
 
 
 def is_held_back(source: Entry, target: Entry, probe: Entry) -> bool:
-    """Tell whether a test has failed at a filter that does not admit its sender yet."""
+    """Tell whether a test has failed at a filter that does not admit its sender yet.
+
+    That filter refuses TCP. If the management port is silent instead, something else blocks.
+    """
     admitted = target["facts"]["firewall"]["admitted"]
     if admitted is None or probe["name"] == KEEPER or probe["result"] not in ("refused", "timeout"):
         return False
-    return source is not target and not set(_interfaces(source)) <= set(admitted)
+    is_silent = any(
+        (one["host"], one["name"], one["result"]) == (target["host"], "management", "timeout")
+        for one in source["probes"]
+    )
+    return not (is_silent or source is target or set(_interfaces(source)) <= set(admitted))
 
 
 def not_tested(held_back: Probes) -> Iterator[Finding]:
@@ -52,7 +59,7 @@ def not_tested(held_back: Probes) -> Iterator[Finding]:
 def unlisted_sources(entries: Mapping[str, Entry], probes: Probes) -> Iterator[Finding]:
     """Find the hosts whose packets arrive from an address that no filter would admit."""
     known = {*LOOPBACK, *(one for entry in entries.values() for one in _interfaces(entry))}
-    known.update(probe.get("resolved") for _host, probe in probes)  # each aether_address
+    known.update(probe.get("resolved", "") for _host, probe in probes)  # each aether_address
     unknown = [
         (host, probe["source"])
         for host, probe in probes

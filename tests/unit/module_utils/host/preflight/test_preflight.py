@@ -185,10 +185,16 @@ def test_the_command_names_the_interfaces_of_a_host_that_has_a_name():
     assert one(reach_findings(entries), "blocked").sentence.endswith("--permanent " + rich_rule("10.0.0.2", 8080, "tcp"))
 
 
-@pytest.mark.parametrize(("admitted", "code"), [(["10.0.0.1", "10.0.0.2"], "not_judged"), (["10.0.0.1", "10.0.0.3"], "blocked")])
-def test_our_own_filter_is_no_blocked_port(admitted, code):
+@pytest.mark.parametrize(
+    ("admitted", "of_tcp", "code"),
+    [(["10.0.0.1"], "refused", "not_judged"), (["10.0.0.1"], "timeout", "blocked"), (["10.0.0.3"], "refused", "blocked")],
+)
+def test_our_own_filter_is_no_blocked_port(admitted, of_tcp, code):
     entries = hosts(3, facts={"firewall": {"addresses": ["10.0.0.2"], "admitted": admitted}})
     Network(lambda a, b, protocol, port: (a, b) == ("n3", "n2")).carry(entries)
+    for probe in entries[2]["probes"]:
+        if (probe["host"], probe["protocol"]) == ("n2", "tcp"):
+            probe["result"] = of_tcp
     assert [(f.code, f.node) for f in reach_findings(entries)] == [(code, "n3")]
 
 
