@@ -42,3 +42,4 @@ plugin_routing:
     _aether_edited_files: *normal
     _aether_notes: *normal
     _aether_packages: *normal
+    _aether_filter: *normal
