@@ -99,7 +99,5 @@ def protected_route(cluster: Cluster) -> None:
 
     trial.play("rolling_restart", "public", is_refused=True)
     trial.expect(401)
-    what = (
-        "`aether_app_access: public`: a route for admins stays closed, and an open one is closed"
-    )
+    what = "`aether_app_access: public`: a route for admins stays closed, and an open one is closed"
     cluster.judged(what, "well", time.monotonic() - began)

@@ -90,6 +90,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
     assert all(option.get("type") and option.get("description") for option in [*of_roles.values(), *of_plays.values()])
     not_only_variables = {p.stem for p in (ROOT / "plugins" / "modules").glob("*.py")} | {p.name for p in (ROOT / "roles").iterdir()} | {"aether_nodes", "aether_retired"}
     not_only_variables.add("aether_confirm")  # a guess of users, for which a message suggests aether_yes
+    not_only_variables.add("aether_schema_history")  # Aether's table of the migrations that have run
     # Files of roles, and what the exporter measures.
     not_only_variables |= {p.name.partition(".")[0] for p in (ROOT / "roles").glob("*/[ft]*/*") if p.parent.name in ("files", "templates")}
     metrics = (ROOT / "roles" / "aether_monitoring" / "files" / "exporter" / "metrics.py").read_text(encoding="utf-8")

@@ -245,6 +245,12 @@ class SliceRules(Protocol):
     def lost_messages(self, replaced: Sections) -> list[str]:
         """Announce what the replacement of these subscribers costs."""
 
+    def can_open_routes(self) -> bool:
+        """Tell whether public access or [security.overrides] can leave a route unprotected."""
+
+    def can_baseline(self) -> bool:
+        """Tell whether a baseline can end a migration that has begun."""
+
     def unserved(self, replaced: Sequence[str], has_stand_in: bool) -> Sequence[str]:
         """Keep the slices whose requests are sure to fail while they are replaced."""
 

@@ -11,7 +11,6 @@ from collections.abc import Collection, Sequence
 from ..basics.errors import AetherError
 from ..basics.findings import Finding
 from ..basics.options import options
-from ..basics.release import ALPHA
 from ..basics.text_files import toml
 from ..cluster.blueprints import Blueprint
 from ..cluster.needs import Route, settings_in
@@ -25,11 +24,6 @@ MOVE_RULES = (
     "Aether applies them on one member only, until that restarts. Set the security of these routes"
     " in the routes.toml of their slices, and deploy the blueprint without that section."
 )
-
-
-def is_april(session: Session) -> bool:
-    """Tell whether the members run an April build. Only these have the faults that follow."""
-    return session.generation.name == ALPHA and session.dialect.CAN_APPLY
 
 
 def public_members(session: Session) -> list[str]:
@@ -61,7 +55,7 @@ def served_by(session: Session, members: Collection[str]) -> list[Route]:
 
 def refused_overrides(session: Session, blueprint: Blueprint) -> list[Finding]:
     """Refuse a user's blueprint whose [security.overrides] would not protect its routes."""
-    if not (_has_overrides(blueprint) and is_april(session)):
+    if not (_has_overrides(blueprint) and session.slice_rules.can_open_routes()):
         return []
     return [Finding("security_overrides", f"The blueprint has [security.overrides]. {MOVE_RULES}")]
 
@@ -69,7 +63,7 @@ def refused_overrides(session: Session, blueprint: Blueprint) -> list[Finding]:
 def read_stored_overrides(session: Session) -> list[str]:
     """Say which blueprints of the cluster have such a section, by the files that it keeps."""
     look = session.last
-    if not (is_april(session) and look.reliable and look.witness.blueprints):
+    if not (session.slice_rules.can_open_routes() and look.reliable and look.witness.blueprints):
         return []
     notes = session.ask_witness(session.dialect.overrides) or {}
     files = [from_note(notes.get(note_of(identity))) for identity in look.witness.blueprints]
@@ -90,7 +84,7 @@ def _ask_for_access(session: Session) -> tuple[list[str], dict[str, str]]:
 
     In that mode the management port demands a key, so a task without one need not ask.
     """
-    if not (is_april(session) and session.params.get("api_key")):
+    if not (session.slice_rules.can_open_routes() and session.params.get("api_key")):
         return [], {}
     answering = [view.id for view in session.last.answering]
     shown, troubles = ask_members(session, answering, session.dialect.configuration)

@@ -34,7 +34,6 @@ class Applications(Events):
     ROUTES: str
     SCHEMA: str
     TOPOLOGY = ""  # empty if the API does not show which slice a route belongs to
-    CAN_BASELINE = True
     HOLDS_SLICES = False  # a failed migration keeps the slices of its blueprint from starting
 
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:

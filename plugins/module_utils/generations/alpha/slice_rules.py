@@ -90,5 +90,11 @@ class SliceRules:
     def lost_messages(self, replaced: Sections) -> list[str]:
         return list(lost_messages(replaced, has_durable_topics=False))
 
+    def can_open_routes(self) -> bool:
+        return self.session.dialect.CAN_APPLY  # the runbook's API has no routes
+
+    def can_baseline(self) -> bool:
+        return True
+
     def unserved(self, replaced: Sequence[str], has_stand_in: bool) -> Sequence[str]:
         return [] if has_stand_in else replaced

@@ -31,7 +31,6 @@ class Applications(Api):
     # A minimum as high as the count would refuse every drain.
     FLOOR = Floor(instances=3, minimum=2, holds_counts=False)
     HAS_NODE_OVERRIDES = False
-    CAN_BASELINE = False  # docs/product-rc4.md 9
     HAS_ONE_LOG = HOLDS_SLICES = True
 
     def needs_disks(self, places: list[str]) -> bool:

@@ -70,6 +70,12 @@ class SliceRules:
     def lost_messages(self, replaced: Sections) -> list[str]:
         return list(lost_messages(replaced, has_durable_topics=True))
 
+    def can_open_routes(self) -> bool:
+        return False
+
+    def can_baseline(self) -> bool:
+        return False  # docs/product-rc4.md 9
+
     def unserved(self, replaced: Sequence[str], has_stand_in: bool) -> Sequence[str]:
         """It refuses a second slice with the same routes, so nothing can stand in."""
         return replaced

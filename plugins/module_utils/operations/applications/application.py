@@ -110,7 +110,7 @@ def _repair(name: str, params: Options, session: Session) -> str:
         text = "The migration %s of %s is not over, and only one that has failed can run again. %s"
         found.append(Finding("migrating", text % (known.last, name, if_it_hangs(name))))
     elif params["baseline"] and not is_done:
-        session.require(session.dialect.CAN_BASELINE, NO_BASELINE)
+        session.require(session.slice_rules.can_baseline(), NO_BASELINE)
         if "baseline" not in params["allow"]:
             found.append(unproven_baseline(name, version))
     if found:

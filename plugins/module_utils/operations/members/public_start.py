@@ -23,7 +23,7 @@ from ...saving.choice import choose
 from ...saving.host_states import HostStates
 from ..applications.jars import Jars
 from ..applications.predictions import read_manifests
-from ..route_security import CONSENT_SPEC, is_april, served_by, to_protect
+from ..route_security import CONSENT_SPEC, served_by, to_protect
 from ..session import Session, common_result
 from ..via_leader import refused
 
@@ -33,7 +33,7 @@ ARGUMENT_SPEC = {**required(node="str"), **CONSENT_SPEC}
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError (``refused``)."""
     look = session.look()
-    routes = _routes(session, look) if is_april(session) else []
+    routes = _routes(session, look) if session.slice_rules.can_open_routes() else []
     if refusals := opened_by_start(routes, [params["node"]]):
         raise refused(refusals)
     return common_result(session, look, msg="No member shows a protected route.")

@@ -32,7 +32,7 @@ from support.plays.hostvars import HostVars
 
 def test_a_value_that_is_no_choice_is_refused():
     assert typed("aether_drain_allow", "majority, deployment") == ["majority", "deployment"]
-    with pytest.raises(ValueError, match="Use never or when_possible or always"):
+    with pytest.raises(ValueError, match="Use auto or never or when_possible or always"):
         typed("aether_drain", "sometimes")
 
 

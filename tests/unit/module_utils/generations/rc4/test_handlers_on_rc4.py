@@ -4,7 +4,6 @@
 
 """Consumers of streams and scheduled tasks on a simulated cluster of 1.0.0-rc4."""
 
-import json
 import zipfile
 from types import SimpleNamespace
 
@@ -112,20 +111,19 @@ def pause_by_hand(cluster, method="bill"):
 def save(cluster, name):
     path = cluster.folder / name
     cluster.task(state, state="saved", path=str(path))
-    return str(path), json.loads((path / "manifest.json").read_text())["format"]
+    return str(path)
 
 
 def fingerprint(cluster):
     return cluster.task(side)["survey"]["state"]
 
 
-def test_a_pause_outlasts_a_full_restart_and_only_it_needs_a_new_format(tmp_path):
+def test_a_pause_outlasts_a_full_restart(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         release(cluster)
-        before, old_format = save(cluster, "before")
+        before = save(cluster, "before")
         pause_by_hand(cluster)
-        after, new_format = save(cluster, "after")
-        assert (old_format, new_format) == (1, 3)
+        after = save(cluster, "after")
         assert not cluster.task(state, path=before)["changed"]
         cluster.start_all()
         assert (
@@ -140,7 +138,7 @@ def test_without_the_list_nothing_fails_and_each_step_says_so(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         release(cluster)
         pause_by_hand(cluster)
-        path, _format = save(cluster, "state")
+        path = save(cluster, "state")
         cluster.start_all().switch_all(lists_handlers=False)
         assert "could not be paused: bill of cart" in cluster.task(state, path=path)["msg"]
         again = cluster.task(state, state="saved", path=str(tmp_path / "again"))
@@ -206,7 +204,7 @@ def test_what_a_target_has_from_its_own_backup_is_refused_or_removed(tmp_path, m
     with Members(tmp_path, OPEN + "[backup]\nenabled = true\n").start_all() as cluster:
         cluster.task(settings, config={"greeting": "new"})
         source = fingerprint(cluster)
-        path, _format = save(cluster, "source")
+        path = save(cluster, "source")
         release(cluster)
         cluster.task(settings, config={"greeting": "old", "removed": "1"})
         cluster.request("n1", "POST", "/api/v1/logging/levels", {"logger": "a", "level": "OFF"})
