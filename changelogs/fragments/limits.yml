@@ -1,7 +1,7 @@
 breaking_changes:
   - Inputs have limits, which the page Limits of the manual lists. A blueprint may have 128 KiB, the migrations in its JAR 64 MiB,
-    and the configuration overrides of a cluster 512 KiB. Move long texts from blueprints and overrides to files on the hosts, and load larger seed data outside of
-    a migration.
+    and the configuration overrides of a cluster 512 KiB. Move long texts from blueprints and overrides to files on the hosts,
+    and load larger seed data outside of a migration.
 bugfixes:
   - A large blueprint, or too many or too large settings, no longer block all later deployments and saves. They are refused before the
     first write.

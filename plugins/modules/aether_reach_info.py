@@ -82,11 +82,6 @@ probes:
   returned: always
   type: list
   elements: dict
-arrived:
-  description: Always null.
-  returned: when O(mode=stop)
-  type: list
-  elements: dict
 """
 
 import errno

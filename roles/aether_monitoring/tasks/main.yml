@@ -22,7 +22,7 @@
   changed_when: false
 
 # Before the files are written, so that a run that is interrupted comes back here.
-- name: Let the exporter through the packet filters of the members
+- name: Let the exporter through the packet filters of the members  # noqa: no-handler
   pragmatica.aether._aether_firewall:
     phase: for_exporter
     groups: "{{ aether__sides }}"
