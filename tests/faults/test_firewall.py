@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from blue_green import BlueGreen
 from lab import Lab
 from strangers import CLOSED, OPEN, reached_from
 
@@ -17,6 +18,11 @@ FIVE = [*THREE, "n4", "n5"]
 OUTSIDE = "outside"
 TABLE = ("table", "inet", "pragmatica_aether")
 ROLES = [f"pragmatica.aether.aether_{role}" for role in ("install", "tls", "roll")]
+WITHOUT_PROMETHEUS = {
+    "aether_monitoring_prometheus": "files",
+    "aether_monitoring_prometheus_service": "",
+    "aether_monitoring_promtool": "",
+}
 # Everything that the host sends to the cluster ports gets an address that the host does not have.
 TRANSLATION = """table ip translation {
   chain leaving {
@@ -54,8 +60,8 @@ def assert_closed(lab, hosts, source=OUTSIDE):
     assert seen_from(lab, source, hosts) == dict.fromkeys(hosts, CLOSED)
 
 
-def readme_play(lab):
-    play = {"hosts": "aether_nodes", "become": True, "serial": 1, "roles": ROLES}
+def readme_play(lab, roles=ROLES):
+    play = {"hosts": "aether_nodes", "become": True, "serial": 1, "roles": roles}
     (lab.folder / "roles.yml").write_text(json.dumps([play]), encoding="utf-8")
     return str(lab.folder / "roles")
 
@@ -178,3 +184,38 @@ def test_a_later_host_of_a_serial_play_installs_nftables(lab):
     lab.pool.exec("n3", "dpkg", "--remove", "nftables")
     lab.play(readme_play(lab), THREE)
     assert_closed(lab, THREE)
+
+
+def test_the_role_that_only_writes_files_also_loads_the_filter(lab):
+    lab.play("site", THREE, aether_firewall=False)
+    own_play = readme_play(lab, ["pragmatica.aether.aether_service"])
+    lab.play(own_play, THREE)
+    assert_closed(lab, THREE)
+    assert lab.play(own_play, THREE).changed == 0
+
+
+def test_two_clusters_with_host_names_admit_their_exporter(lab):
+    lab.names = dict(lab.ips)
+    with BlueGreen(lab, THREE, THREE) as pair:
+        pair.variables["blue"]["aether_address"] = "{{ inventory_hostname }}"
+        try:
+            for side in ("blue", "green"):
+                lab.play("site", THREE, "-e", f"aether_group={side}")
+            assert reached_from(lab.pool, OUTSIDE, "n1") == CLOSED
+            assert reached_from(lab.pool, OUTSIDE, "n1", offset=200) == CLOSED
+
+            lab.pool.exec(OUTSIDE, "mkdir", "-p", "/etc/prometheus")
+            watching = {"monitoring": [OUTSIDE], **WITHOUT_PROMETHEUS}
+            lab.play("monitoring", THREE, "--limit", f"localhost,{OUTSIDE}", **watching)
+            for offset in (0, 200):
+                assert reached_from(lab.pool, OUTSIDE, "n2", offset) == [
+                    "application",
+                    "management",
+                ]
+            assert lab.play("site", THREE, "-e", "aether_group=blue", **watching).changed == 0
+
+            lab.play("uninstall", THREE, "-e", "aether_group=green", "-e", "aether_yes=true")
+            tables = lab.pool.exec("n1", "nft", "list", "tables").stdout
+            assert tables.split() == list(TABLE)
+        finally:
+            pair.wipe()
