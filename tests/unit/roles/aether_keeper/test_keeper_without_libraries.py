@@ -90,7 +90,7 @@ def test_it_saves_a_whole_blueprint_over_tls_with_a_key(cluster, tmp_path, versi
 
     def is_saved():
         assert keeper.poll() is None, "the keeper has ended"
-        files = tmp_path.glob("folder/shop-*/blueprints/*")
+        files = tmp_path.glob("folder/shop-*[0-9]/blueprints/*")  # not one that it still writes
         return [file.read_text() for file in files][-1:] == [BLUEPRINT]
 
     with subprocess.Popen(command, env=environment) as keeper:
