@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from pathlib import Path
 
@@ -139,7 +138,7 @@ def test_monitoring(lab, play):
 
 
 def test_full_restart(lab, play):
-    lab.request("POST", "app-01", "/api/scale", json.dumps({"artifact": CART, "instances": 2}))
+    lab.play("scale_slices", MEMBERS, given={"aether_artifact": CART, "aether_instances": 2})
     play.works_each_time(MEMBERS)
     assert carts(lab, "app-01") == 2
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 MEMBERS = ["n1", "n2", "n3", "n4", "n5"]
+testinfra_hosts = ["ansible://aether_nodes", "ansible://spare"]
 
 
 def test_it_runs_with_the_new_peer_list(member):

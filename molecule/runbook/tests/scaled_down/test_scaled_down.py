@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+testinfra_hosts = ["ansible://aether_nodes", "ansible://spare"]
+
 
 def test_the_slices_have_their_instances(member):
     assert member.slices() == {
