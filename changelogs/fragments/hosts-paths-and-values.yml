@@ -12,8 +12,8 @@ breaking_changes:
     keeps the blanks at its end.
   - >-
     In ``aether_extra_env`` and ``aether_check_headers``, an empty value is now an empty string and
-    not ``None``, and booleans are ``true`` and ``false``. Nodes with such a variable restart in the
-    next ``site``. A list or a dictionary is refused, so put quotes around it.
+    not ``None``, and booleans are ``true`` and ``false``. ``status`` reports such a variable as drift
+    until the next ``rolling_restart``. A list or a dictionary is refused, so put quotes around it.
   - >-
     ``uninstall`` refuses a host with another node id with the code ``id_changed``, as the other
     playbooks do. It used ``other_node``.

@@ -166,7 +166,8 @@ class ReadmePlays(April):
         self.file.write_text(text)
         self._begin(dry)
         self.task(drain, state="settled")
-        return self.task(deploy, src=str(self.file), slice_instances=self.share, **QUICK)["msg"]
+        options = {**QUICK, "allow": ["no_check_path", "small_heap"]}
+        return self.task(deploy, src=str(self.file), slice_instances=self.share, **options)["msg"]
 
     def change(self, change, dry=False, **options):
         """As change_members.yml."""
