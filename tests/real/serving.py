@@ -33,7 +33,7 @@ from topics import Lost, Messages, Period, announces_loss, outside
 from topics import count as count_messages
 from wanted_counts import WantedCounts, counts_in
 
-VARIABLES = {"aether_graceful": True, "aether_keeper": True, "aether_yes": True}
+VARIABLES = {"aether_keeper": True, "aether_yes": True}
 MOST_FAILED = 2  # requests for each member that stops
 AFTER_REMOVAL = 180  # seconds for which the client goes on: the autoscaler acts on calm hosts
 ARRIVES_WITHIN = 3  # seconds from a request until the subscribers have its message
