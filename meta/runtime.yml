@@ -13,27 +13,27 @@ action_groups:
     - aether_drain
     - aether_info
     - aether_node
-    - aether_plan_info
+    - _aether_plan_info
     - aether_quorum_check
     - aether_routes
     - aether_settings
-    - aether_slice_jars
+    - _aether_slice_jars
     - aether_state
-    - aether_state_info
-    - aether_support_bundle
+    - _aether_state_info
+    - _aether_support_bundle
     - aether_threshold
 # The modules that look at a host share one action plugin. Those that ask the cluster each have a file in plugins/action: Ansible
 # would load a plugin that is only routed to, and the collection with it, again for every task.
 plugin_routing:
   modules:
     aether_database_info: &host
-      action_plugin: pragmatica.aether.aether_host_info
-    aether_adopt: *host
-    aether_adopt_info: *host
-    aether_preflight_info: *host
-    aether_reach_info: *host
-    aether_support_info: *host
-    aether_uninstall: *host
+      action_plugin: pragmatica.aether._aether_host_info
+    _aether_adopt: *host
+    _aether_adopt_info: *host
+    _aether_preflight_info: *host
+    _aether_reach_info: *host
+    _aether_support_info: *host
+    _aether_uninstall: *host
     _aether_standby: *host
     # Without an action plugin, ansible-core 2.18 looks for one that is named like the part before
     # the first underscore, and warns that the empty name is invalid.
@@ -43,3 +43,4 @@ plugin_routing:
     _aether_notes: *normal
     _aether_packages: *normal
     _aether_filter: *normal
+    _aether_service: *normal

@@ -15,7 +15,7 @@
   gather_facts: false
   tasks:
     - name: Measure the host
-      pragmatica.aether.aether_host_info:
+      pragmatica.aether._aether_host_info:
         java: ""  # not needed
         cpu_seconds: "{{ [aether_window_seconds | default(30) | float, 5.0] | min }}"
       ignore_unreachable: true  # the next task asks its node anyway

@@ -10,7 +10,7 @@
 
 # For each playbook that the user imports, because each may have its own variables. Not again for its parts.
 - name: Check the inventory
-  hosts: "{{ aether__nodes | pragmatica.aether.unchecked(hostvars | default({}) if aether__is_part else {}) }}"
+  hosts: "{{ aether__nodes | pragmatica.aether._unchecked(hostvars | default({}) if aether__is_part else {}) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -24,12 +24,12 @@
     # A host that cannot be reached has no facts. Then the next task names the variables.
     - name: Gather the facts that the inventory uses
       ansible.builtin.setup:
-      when: inventory_hostname | pragmatica.aether.uses_facts(hostvars, aether__needs_all)
+      when: inventory_hostname | pragmatica.aether._uses_facts(hostvars, aether__needs_all)
       ignore_unreachable: true
       failed_when: false
 
     - name: Check the variables and the options of the command
-      pragmatica.aether.aether_inventory_check:
+      pragmatica.aether._aether_inventory_check:
         hosts: "{{ ansible_play_hosts_all }}"
         change: "{{ aether__needs_all }}"
       run_once: true

@@ -40,7 +40,7 @@
 
     # It would not find the JARs where they are copied to. With the lock, this visit also reads the notes of drains.
     - name: Refuse a node in standby, or one that the collection has not installed
-      pragmatica.aether.aether_host_info:
+      pragmatica.aether._aether_host_info:
         refuse_foreign: true
         refuse_standby: "{{ not aether_allow_standby | default(false) | bool }}"
       become: true

@@ -19,7 +19,7 @@
       when: aether__plan.plan.steps | length == 0
 
     - name: Start a scratch node with the new release and configuration
-      pragmatica.aether.aether_scratch:
+      pragmatica.aether._aether_scratch:
         step: "{{ aether__step }}"
       register: aether__tried
       ignore_errors: "{{ not aether__plan.plan.save }}"
@@ -32,18 +32,18 @@
       when: aether__tried is failed
 
     - name: Keep the present release and configuration for the way back
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether__service }}"
         snapshot: "{{ aether__snapshot | combine(aether__note) }}"
         report: false
       vars:
-        aether__note: "{{ hostvars | pragmatica.aether.note_for_way_back(inventory_hostname, aether__now) }}"
+        aether__note: "{{ hostvars | pragmatica.aether._note_for_way_back(inventory_hostname, aether__now) }}"
         aether__now: "{{ aether__former_endpoints if aether__tls_before is boolean else aether__own }}"
         aether__own: "{{ aether__nodes | map(attribute='endpoint') }}"
       when: aether__plan.plan.save
 
     - name: Check that the cluster can still be stopped
-      pragmatica.aether.aether_plan_info:
+      pragmatica.aether._aether_plan_info:
         endpoints: "{{ aether__endpoints }}"
         change: "{{ aether_change }}"
         confirmed_dead: "{{ aether_confirm_dead | default(omit) }}"
@@ -104,7 +104,7 @@
       when: not aether__failed
       block:
         - name: Stop the node
-          pragmatica.aether.aether_service:
+          pragmatica.aether._aether_service:
             service: "{{ aether__service }}"
             state: stopped
             # A member that leaves must not come back, and none may start when its host reboots.
@@ -182,7 +182,7 @@
   timeout: 0
   gather_facts: false
   become: true
-  serial: "{{ hostvars | default({}) | pragmatica.aether.starts_at_once }}"
+  serial: "{{ hostvars | default({}) | pragmatica.aether._starts_at_once }}"
   max_fail_percentage: 0
   vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:
@@ -233,7 +233,7 @@
     - name: Go back to the former release and configuration
       ansible.builtin.include_tasks: tasks/rollback.yml
       vars:
-        aether__back: "{{ hostvars | pragmatica.aether.way_back(ansible_play_hosts) }}"
+        aether__back: "{{ hostvars | pragmatica.aether._way_back(ansible_play_hosts) }}"
         # Somebody has written to the new cluster. The way back would lose that.
         aether__is_in_use: "{{ 'newer_state' in aether__failures | map(attribute='failure.kind', default='') }}"
       when: aether__failed | length > 0

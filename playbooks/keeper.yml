@@ -21,7 +21,7 @@
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__nodes: "{{ aether_group | default('aether_nodes') }}"
-    aether__postponed: "{{ hostvars | default({}) | pragmatica.aether.steps_left(group=aether__nodes) }}"
+    aether__postponed: "{{ hostvars | default({}) | pragmatica.aether._steps_left(group=aether__nodes) }}"
   tasks:
     - name: Install and start the keeper
       ansible.builtin.import_role:

@@ -11,7 +11,7 @@
   gather_facts: false
   vars: &watching
     aether__all: "{{ groups['aether_monitoring'] | default([]) }}"
-    aether__watching: "{{ aether__all | pragmatica.aether.watching(hostvars | default({}), aether_group | default('')) }}"
+    aether__watching: "{{ aether__all | pragmatica.aether._watching(hostvars | default({}), aether_group | default('')) }}"
   tasks:
     - name: Check that the inventory has a monitoring host
       ansible.builtin.assert:
@@ -21,7 +21,7 @@
 
     # Without check_inventory.yml, which needs members in the play: --limit may name the monitoring host alone.
     - name: Check the variables and the options of the command
-      pragmatica.aether.aether_inventory_check:
+      pragmatica.aether._aether_inventory_check:
         hosts: "{{ aether__watching }}"
       register: aether__inventory
 

@@ -14,7 +14,7 @@
     aether__nodes: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
   tasks:
     - name: Check the options of the command
-      pragmatica.aether.aether_inventory_check:
+      pragmatica.aether._aether_inventory_check:
         hosts: "{{ ansible_play_hosts_all[:1] }}"
         only_command: true
       run_once: true

@@ -15,5 +15,5 @@
     aether__nodes: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
   tasks:
     - name: Refuse an inventory without the cluster
-      pragmatica.aether.aether_inventory_check:
+      pragmatica.aether._aether_inventory_check:
       run_once: true

@@ -15,7 +15,7 @@
   gather_facts: false
   tasks:
     - name: Look at the state
-      pragmatica.aether.aether_state_info:
+      pragmatica.aether._aether_state_info:
         source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
       run_once: true
       register: aether__seen

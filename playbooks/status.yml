@@ -15,7 +15,7 @@
   gather_facts: false
   tasks:
     - name: Look at the hosts that can be reached
-      pragmatica.aether.aether_host_info:
+      pragmatica.aether._aether_host_info:
       become: true
       timeout: 30  # ssh waits for minutes if its host has died during an open connection
       ignore_errors: true

@@ -22,14 +22,14 @@
     ansible_control_path: none  # a connection to a host that has died since would hang
   tasks:
     - name: Check the options of the command
-      pragmatica.aether.aether_inventory_check:
+      pragmatica.aether._aether_inventory_check:
         hosts: "{{ ansible_play_hosts_all }}"
         only_command: true
       run_once: true
       tags: always
 
     - name: Look at the host
-      pragmatica.aether.aether_host_info:
+      pragmatica.aether._aether_host_info:
         java: ""  # not needed
       timeout: 10
       ignore_unreachable: true
@@ -37,7 +37,7 @@
       register: aether__host
 
     - name: Collect journal, configuration and measurements
-      pragmatica.aether.aether_support_info:
+      pragmatica.aether._aether_support_info:
         node_id: "{{ aether_node_id | default(inventory_hostname) }}"
         other_services: "{{ aether_keeper_service_name | default(aether__keeper) }}"
       vars:
@@ -49,7 +49,7 @@
       when: aether__host.machine is defined
 
     - name: Ask the members and write the bundle
-      pragmatica.aether.aether_support_bundle:
+      pragmatica.aether._aether_support_bundle:
         cluster: "{{ aether_cluster_name | default(aether_group | default(omit)) }}"
         directory: "{{ aether_bundle_dir | default(omit) }}"
         stopped: "{{ aether__stopped | default('') }}"

@@ -18,7 +18,7 @@
   vars:
     aether__stage: form
     aether_group: &target "{{ aether_to | default('aether_nodes') }}"
-    aether__hosts: &hosts "{{ hostvars | default({}) | pragmatica.aether.switchover_hosts(aether_group, aether__stage) }}"
+    aether__hosts: &hosts "{{ hostvars | default({}) | pragmatica.aether._switchover_hosts(aether_group, aether__stage) }}"
     aether__is_locked: true
 
 - name: Remove the previous state of the target

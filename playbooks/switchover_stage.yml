@@ -5,7 +5,7 @@
 # Part of switchover.yml: runs one stage on the source or on the target.
 # A failure does not end the run, because later stages may have to return the traffic.
 - name: "{{ aether__stages[aether__stage | default('prove')].name }}"
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.switchover_hosts(*aether__question) }}"
+  hosts: "{{ hostvars | default({}) | pragmatica.aether._switchover_hosts(*aether__question) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0

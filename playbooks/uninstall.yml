@@ -36,7 +36,7 @@
     aether__group: "{{ aether_group | default('aether_nodes') }}"
     aether__members: "{{ groups[aether__group] | default([]) }}"
     aether__others: "{{ groups.aether_retired | default([]) + groups.aether_monitoring | default([]) }}"
-    aether__watching: "{{ aether__others | pragmatica.aether.watching(hostvars | default({}), aether__group) }}"
+    aether__watching: "{{ aether__others | pragmatica.aether._watching(hostvars | default({}), aether__group) }}"
   tasks:
     # The first host is a member. The others may lack the variables of the cluster.
     - name: Find the name of the cluster
@@ -45,7 +45,7 @@
       run_once: true
 
     - name: Look at what the collection has put on the host
-      pragmatica.aether.aether_uninstall:
+      pragmatica.aether._aether_uninstall:
         parts: [exporter, keeper, node]
         cluster_name: "{{ aether__cluster }}"
         remove_states: "{{ aether_remove_states | default(false) }}"
@@ -56,7 +56,7 @@
 
     - name: Plan the removal
       ansible.builtin.set_fact:
-        aether__removal: "{{ hostvars | pragmatica.aether.uninstall_plan(groups, aether__group, *aether__asked) }}"
+        aether__removal: "{{ hostvars | pragmatica.aether._uninstall_plan(groups, aether__group, *aether__asked) }}"
       vars:
         aether__asked: ["{{ ansible_play_hosts_all }}", "{{ aether__cluster }}", "{{ aether_confirm_dead | default('') }}"]
       run_once: true
@@ -87,7 +87,7 @@
           when: inventory_hostname in aether__removal.members
 
         - name: Stop the services, and remove their files and users
-          pragmatica.aether.aether_uninstall:
+          pragmatica.aether._aether_uninstall:
             parts: "{{ aether__removal.parts[inventory_hostname] }}"
             cluster_name: "{{ aether__cluster }}"
             remove_states: "{{ aether_remove_states | default(false) }}"

@@ -13,3 +13,8 @@ removed_features:
     ``aether_cluster_voters`` and ``aether_cluster_sound_members`` (use ``aether_member_healthy``,
     ``aether_cluster_members`` and ``aether_cluster_healthy_members``); and the filters that no role
     called.
+  - >-
+    The modules and filters that were described as "Part of" a role or a playbook are private now,
+    and their names begin with ``_``. Only ``aether_preflight`` and the filters ``members`` and
+    ``planned`` keep their names. Call the roles instead: ``aether_lock`` and ``aether_service`` for
+    the modules of these names, and ``aether_preflight`` for ``aether_preflight_info``.

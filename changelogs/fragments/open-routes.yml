@@ -13,7 +13,7 @@ security_fixes:
     you rely on it to protect a route.
 minor_changes:
   - >-
-    aether_artifact, aether_info, aether_plan_info, aether_state - the option ``allow_open_routes`` accepts
+    aether_artifact, aether_info, aether_state - the option ``allow_open_routes`` accepts
     open routes for signed-in users. By default it follows ``aether_deploy_allow``.
 breaking_changes:
   - >-

@@ -76,7 +76,7 @@ class CallbackModule(TaskResults):
 
     def ended(self, task: Any, host: Any, said: Any, has_failed: bool) -> None:
         module = module_of(task)
-        if module == "aether_inventory_check":
+        if module == "_aether_inventory_check":
             self._wanted = plain(said.get("report")) or (self._wanted if self._path else {})
         # Ansible warns when some of the other values are read.
         known = {name: plain(said[name]) for name in change_report.READ if name in said}

@@ -25,5 +25,5 @@ class CallbackModule(TaskResults):
     CALLBACK_NAME = "own_roles"
 
     def ended(self, task: Any, host: Any, said: Any, has_failed: bool) -> None:
-        if module_of(task) == "aether_inventory_check":
+        if module_of(task) == "_aether_inventory_check":
             search_roles_in(said.get("role_folders", ()))

@@ -114,19 +114,19 @@ class CallbackModule(TaskResults):
         self._context = play_context
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
-        if task.action.endswith("aether_lock"):
+        if task.action.endswith("_aether_lock"):
             self._previous, self._task = self._task, task
         is_catching = self._ansibles_handler is not None
-        if not is_catching and task.action.endswith(("aether_lock", "aether_plan_info")):
+        if not is_catching and task.action.endswith(("_aether_lock", "_aether_plan_info")):
             self._catch_signals()
 
     def v2_runner_on_start(self, host: Any, task: Any) -> None:
-        if task.action.endswith("aether_lock"):
+        if task.action.endswith("_aether_lock"):
             self._locked += (host.get_name(),)
 
     def v2_runner_on_skipped(self, result: Any) -> None:
         """Such a task does not count. Check mode and ``aether_lock: false`` skip all of them."""
-        if parts_of(result)[0].action.endswith("aether_lock"):
+        if parts_of(result)[0].action.endswith("_aether_lock"):
             self._task = self._previous
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
@@ -185,7 +185,7 @@ def has_returned(action: Any, variables: Rendered) -> bool:
     try:
         path = str(variables.get("aether_lock_path", "/run/aether.lock"))
         options = {"state": "freed", "path": path, "run": name_of(os.getpid())}
-        result = other_host(action, variables).run("pragmatica.aether.aether_lock", options)
+        result = other_host(action, variables).run("pragmatica.aether._aether_lock", options)
         return not result.get("failed")
     except (AnsibleError, OSError):
         return False

@@ -6,7 +6,7 @@
   when: lookup('pragmatica.aether._gate', 'forms_previous_cluster')
   block:
     - name: Stop the node for another try
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether__service }}"
         state: stopped
       become: true

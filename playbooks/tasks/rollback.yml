@@ -17,7 +17,7 @@
     tasks_from: keep.yml
 
 - name: Read what the host ran before
-  pragmatica.aether.aether_service:
+  pragmatica.aether._aether_service:
     service: "{{ aether__service }}"
     former: true
     snapshot: "{{ aether__snapshot }}"
@@ -40,13 +40,13 @@
   become: true
   block:
     - name: Stop the node
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether__service }}"
         state: stopped
         enabled: "{{ omit if aether__former.note.enabled | default(false) else false }}"
 
     - name: Put back the former release and configuration
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether__service }}"
         state: stopped
         enabled: "{{ aether__former.note.enabled | default(omit) }}"

@@ -12,7 +12,7 @@ aether__hooks:
   - "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"
 aether__hook: "{{ aether__hooks | select('file') | map('realpath') | first | default('') }}"
 aether__service: "{{ aether_service_name | default('aether') }}"
-aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
+aether__step: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).step }}"
 # Otherwise no node runs, and the state comes from the keepers. Then there is no way back.
 aether__has_state: "{{ aether__plan.plan.save or aether__seen.phase | default('') | length > 0 }}"
 aether__lost: "{{ aether__plan.plan.everyone | reject('in', ansible_play_hosts) }}"

@@ -41,7 +41,7 @@ class ActionModule(ActionBase):
         if results.is_just_inspected:
             seen = dict(results.inspection)
         else:
-            seen = self._on_host("aether_host_info", inventory.options_of(OPTIONS), task_vars)
+            seen = self._on_host("_aether_host_info", inventory.options_of(OPTIONS), task_vars)
         if seen.get("failed"):
             return seen
         if failure := failure_of_visit(inventory, seen):
@@ -71,7 +71,7 @@ class ActionModule(ActionBase):
             "for_next_start": True,
             "report": False,
         }
-        return self._on_host("aether_service", options, task_vars)
+        return self._on_host("_aether_service", options, task_vars)
 
     def _on_host(self, module: str, options: Data, task_vars: Any) -> Data:
         result = self._execute_module(f"pragmatica.aether.{module}", options, task_vars=task_vars)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs aether_service for the host's keeper, if that has anything to do."""
+"""Runs _aether_service for the host's keeper, if that has anything to do."""
 
 from __future__ import annotations
 
@@ -33,5 +33,5 @@ class ActionModule(ActionBase):
         if options is None:
             return {"changed": False}
         use_pipelining(self)
-        module = "pragmatica.aether.aether_service"
+        module = "pragmatica.aether._aether_service"
         return dict(self._execute_module(module, options, task_vars=task_vars))

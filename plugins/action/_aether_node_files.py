@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs aether_service with the files for the node's next start."""
+"""Runs _aether_service with the files for the node's next start."""
 
 from __future__ import annotations
 
@@ -35,5 +35,5 @@ class ActionModule(ActionBase):
                 "is_public": is_public(inventory.here),
             }
         return RemoteHost(self, task_vars).run_task(
-            self, "pragmatica.aether.aether_service", options
+            self, "pragmatica.aether._aether_service", options
         )

@@ -11,8 +11,7 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
   hosts:
-    description: What the hosts showed of themselves. By default what M(pragmatica.aether.aether_host_info) returned in this play, registered as
-      C(aether__host).
+    description: What the hosts showed of themselves. By default, what the roles have gathered.
     type: list
     elements: dict
     default: []

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""All filters. The roles and plays use them, and so may the plays of users."""
+"""All filters. Users may call two of them. The names of the others begin with an underscore."""
 
 from __future__ import annotations
 
@@ -60,12 +60,13 @@ def installed_collection(name: str) -> bool:
 
 
 def lacks_folders(paths: Mapping[str, str], folders: Sequence[Mapping[str, str]]) -> bool:
-    """See lacks_folders.yml."""
+    """Whether a host lacks a folder, or has it with another owner or mode."""
     as_seen = "directory {0[owner]}:{0[group]} {0[mode]}"
     return any(paths.get(folder["path"]) != as_seen.format(folder) for folder in folders)
 
 
-FILTERS: tuple[Callable[..., Any], ...] = (
+PUBLIC: tuple[Callable[..., Any], ...] = (once_per_task(members), planned)
+PRIVATE: tuple[Callable[..., Any], ...] = (
     alert_rules,
     exporter_files,
     installed_collection,
@@ -73,10 +74,8 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     jar_refusal,
     lacks_folders,
     lock_verdict,
-    once_per_task(members),
     note_for_way_back,
     pauses,
-    planned,
     results_of,
     shared_variables,
     starts_at_once,
@@ -95,4 +94,6 @@ FILTERS: tuple[Callable[..., Any], ...] = (
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {function.__name__: refusing(function) for function in FILTERS}
+        public = {function.__name__: refusing(function) for function in PUBLIC}
+        private = {f"_{function.__name__}": refusing(function) for function in PRIVATE}
+        return {**public, **private}

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: members
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
-  short_description: Part of several roles - the members a cluster should have, from inventory variables
+  short_description: The members a cluster should have, from inventory variables
   description:
     - Reads C(aether_node_id), C(aether_address), C(aether_cluster_port) and C(aether_management_port) of each host, with the collection's
       defaults. It needs no gathered facts.

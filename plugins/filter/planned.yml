@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: planned
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
-  short_description: Part of several playbooks - the hosts that have a step in the newest plan, in its order
+  short_description: The hosts that have a step in the newest plan, in its order
   description:
     - Turns the plan of role C(aether_plan) into the C(hosts) of the next play, so that hosts without a step take no time.
     - Empty as long as there is no plan.

@@ -21,17 +21,7 @@ options:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Explain the error
-  ansible.builtin.fail:
-    msg: "{{ lookup('pragmatica.aether._download', aether_jar_url, error=result.msg) }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: C(url), C(username) and C(password). With O(error), a message.
-  type: raw
-"""
+EXAMPLES = "# Private."
 
 from typing import Any
 

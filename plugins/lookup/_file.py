@@ -18,17 +18,7 @@ options:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Run the hook
-  ansible.builtin.include_tasks: "{{ lookup('pragmatica.aether._file', aether_before_member) }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: The path. That of a missing file is in the working directory.
-  type: list
-  elements: str
-"""
+EXAMPLES = "# Private."
 
 import os
 from typing import Any

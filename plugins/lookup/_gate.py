@@ -18,17 +18,7 @@ options:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Show or refuse the plan
-  ansible.builtin.assert:
-    that: lookup('pragmatica.aether._gate', 'accepts_plan')
-"""
-
-RETURN = r"""
-_raw:
-  description: Whether the condition holds.
-  type: bool
-"""
+EXAMPLES = "# Private."
 
 from typing import Any
 

@@ -13,18 +13,7 @@ description:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Run a command as root, except on the controller
-  ansible.builtin.command: id
-  become: "{{ not lookup('pragmatica.aether._on_controller') }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: One value, true if C(delegate_to) is C(localhost) or its address.
-  type: list
-  elements: bool
-"""
+EXAMPLES = "# Private."
 
 from typing import Any
 

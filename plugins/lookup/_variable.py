@@ -20,26 +20,13 @@ options:
   host:
     description: Another host, on which the task would have the value.
     type: str
-    version_added: 0.9.0
   default:
     description: The value of a variable that is unset or empty.
     type: raw
-    version_added: 0.9.0
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Deploy
-  pragmatica.aether.aether_deploy:
-    src: shop.toml
-    check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
-"""
-
-RETURN = r"""
-_raw:
-  description: The value.
-  type: raw
-"""
+EXAMPLES = "# Private."
 
 from typing import Any
 

@@ -34,7 +34,6 @@ options:
     description: The member has just joined, so no balancer may know it yet.
     type: bool
     default: false
-    version_added: 0.10.0
   required:
     description: With O(new), fail if its balancers do not use the member. Otherwise only warn.
     type: bool
@@ -54,20 +53,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Put the member back into the load balancer
-  pragmatica.aether._aether_balancer:
-    name: "{{ inventory_hostname }}"
-    state: in
-    graceful: {mark: /opt/aether/maintenance, keeper_port: 9186}
-"""
-
-RETURN = r"""
-msg:
-  description: What is wrong and what to do.
-  returned: failure
-  type: str
-"""
+EXAMPLES = "# Private."
 
 from ..module_utils.operations.members import balancer
 from ..module_utils.run_operation import run_module

@@ -27,12 +27,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Check that the play changes one host at a time
-  pragmatica.aether._aether_batch:
-    check: play
-    rolls: true
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 is_last:

@@ -22,11 +22,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Choose the saved state
-  pragmatica.aether._aether_choice:
-    moment: after_start
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 host:

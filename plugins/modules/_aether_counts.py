@@ -50,22 +50,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Run each slice on every member
-  pragmatica.aether._aether_counts:
-    slice_instances: 100%
-"""
-
-RETURN = r"""
-msg:
-  description: The counts that have changed.
-  returned: unless it makes room
-  type: str
-needs_new_plan:
-  description: Whether a member that leaves was drained, so that the steps need another order.
-  returned: when it makes room
-  type: bool
-"""
+EXAMPLES = "# Private."
 
 from ..module_utils.operations.applications import counts
 from ..module_utils.run_operation import run_module

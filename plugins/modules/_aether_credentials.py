@@ -32,10 +32,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Check the credentials of the node
-  pragmatica.aether._aether_credentials:
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 refused:

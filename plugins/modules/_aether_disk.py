@@ -34,20 +34,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Read the checksum of a JAR
-  pragmatica.aether._aether_disk:
-    disk: {path: /var/lib/aether/repository, user: aether, saved: /var/lib/aether-state}
-    request: inspect_jars
-    arguments: {artifacts: ["org.example:cart:1.0.0"]}
-"""
-
-RETURN = r"""
-answer:
-  description: What the method has returned.
-  returned: success
-  type: raw
-"""
+EXAMPLES = "# Private."
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -18,7 +18,7 @@ options:
     type: path
     required: true
   files:
-    description: The wanted files, as for M(pragmatica.aether.aether_service).
+    description: The wanted files, as for M(pragmatica.aether._aether_service).
     type: list
     elements: dict
     default: []
@@ -31,7 +31,7 @@ options:
       mode: {description: Not used., type: str, default: "0644"}
       shared: {description: Not used., type: bool, default: false}
   prometheus_files:
-    description: More of them, as P(pragmatica.aether.alert_rules#filter) returns them.
+    description: More of them, as P(pragmatica.aether._alert_rules#filter) returns them.
     type: list
     elements: dict
     default: []
@@ -45,20 +45,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Keep a copy of an edited file
-  pragmatica.aether._aether_edited_files:
-    record: /etc/aether-monitoring/written.json
-    files: [{path: /etc/aether-monitoring/exporter.json, content: "{}"}]
-"""
-
-RETURN = r"""
-notes:
-  description: A sentence for each copy.
-  returned: always
-  type: list
-  elements: str
-"""
+EXAMPLES = "# Private."
 
 import os
 

@@ -15,10 +15,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Find out how the run ends
-  pragmatica.aether._aether_end:
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 run_end:

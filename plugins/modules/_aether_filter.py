@@ -39,21 +39,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Read the packet filter
-  pragmatica.aether._aether_filter:
-"""
-
-RETURN = r"""
-firewall:
-  description: The fields of C(FilterState) in C(module_utils/host/firewall/state.py).
-  returned: success
-  type: dict
-strangers:
-  description: The sources that would be shut out of the C(cluster) and the C(management) ports.
-  returned: with O(state=counted)
-  type: dict
-"""
+EXAMPLES = "# Private."
 
 from ansible.module_utils.basic import AnsibleModule
 

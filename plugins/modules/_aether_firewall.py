@@ -47,20 +47,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Shut out the hosts that have left
-  pragmatica.aether._aether_firewall:
-    phase: at_end
-  run_once: true
-"""
-
-RETURN = r"""
-hosts:
-  description: The hosts whose filter has changed, or would in check mode.
-  returned: success
-  type: list
-  elements: str
-"""
+EXAMPLES = "# Private."
 
 from ..module_utils.operations.members import firewall
 from ..module_utils.run_operation import run_module

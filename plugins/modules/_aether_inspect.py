@@ -10,11 +10,11 @@ module: _aether_inspect
 short_description: Private - take the cluster's lock on a host, and inspect the host
 version_added: 0.6.0
 description:
-  - Does the work of M(pragmatica.aether.aether_lock) and M(pragmatica.aether.aether_host_info) in
+  - Does the work of M(pragmatica.aether._aether_lock) and M(pragmatica.aether._aether_host_info) in
     one visit, and returns what the latter does. Any version may change it.
 options:
   lock:
-    description: As the options of M(pragmatica.aether.aether_lock). Without it, no lock is taken.
+    description: As the options of M(pragmatica.aether._aether_lock). Without it, no lock is taken.
     type: dict
     suboptions:
       doing: {description: What the run does., type: str, required: true}
@@ -38,22 +38,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Take the lock, and inspect the host
-  pragmatica.aether._aether_inspect:
-    lock: {doing: add_node.yml, seconds: 120, path: /run/aether.lock}
-"""
-
-RETURN = r"""
-lock:
-  description: What M(pragmatica.aether.aether_lock) returns. Empty without O(lock).
-  returned: success
-  type: dict
-running_keeper:
-  description: As C(paths) for the files of the keeper. Empty unless it is enabled and runs.
-  returned: success
-  type: dict
-"""
+EXAMPLES = "# Private."
 
 from ansible.module_utils.basic import AnsibleModule
 

@@ -9,7 +9,7 @@ module: _aether_keeper
 short_description: Private - bring the keeper of a host to what the inventory says
 version_added: 0.8.0
 description:
-  - Role C(aether_keeper) runs it. It calls M(pragmatica.aether.aether_service), unless the plan has
+  - Role C(aether_keeper) runs it. It calls C(_aether_service), unless the plan has
     found the keeper as it should be. Any version may change it.
 options:
   before_change:
@@ -21,7 +21,6 @@ options:
     type: list
     elements: str
     default: []
-    version_added: 0.10.0
 attributes:
   check_mode:
     support: full
@@ -32,14 +31,11 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Start or stop the keeper
-  pragmatica.aether._aether_keeper:
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 start:
-  description: As M(pragmatica.aether.aether_service) returns it.
+  description: As M(pragmatica.aether._aether_service) returns it.
   returned: if the host was visited
   type: dict
 """

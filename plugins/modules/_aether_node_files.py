@@ -27,11 +27,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Write the files of the node
-  pragmatica.aether._aether_node_files:
-    state: written
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 changed_files:

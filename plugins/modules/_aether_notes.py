@@ -24,18 +24,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Remove the note of the unfinished step
-  pragmatica.aether._aether_notes:
-    notes: [{path: /opt/aether/unfinished-step}]
-"""
-
-RETURN = r"""
-msg:
-  description: Why a file cannot be changed.
-  returned: failure
-  type: str
-"""
+EXAMPLES = "# Private."
 
 import os
 from pathlib import Path

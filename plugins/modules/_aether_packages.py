@@ -40,19 +40,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Download the updates
-  pragmatica.aether._aether_packages:
-    manager: apt
-    state: downloaded
-"""
-
-RETURN = r"""
-has_updates:
-  description: Whether updates were pending.
-  returned: success
-  type: bool
-"""
+EXAMPLES = "# Private."
 
 import re
 from tempfile import TemporaryDirectory

@@ -20,10 +20,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Find out what the plan means for the host
-  pragmatica.aether._aether_plan:
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 host_plan:

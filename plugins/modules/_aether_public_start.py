@@ -27,18 +27,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Check that the node would open no protected route
-  pragmatica.aether._aether_public_start:
-    node: n1
-"""
-
-RETURN = r"""
-msg:
-  description: The verdict.
-  returned: always
-  type: str
-"""
+EXAMPLES = "# Private."
 
 from ..module_utils.operations.members import public_start
 from ..module_utils.run_operation import run_module

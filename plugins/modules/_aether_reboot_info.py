@@ -25,22 +25,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Ask the system whether a reboot is required
-  pragmatica.aether._aether_reboot_info:
-    manager: apt
-"""
-
-RETURN = r"""
-is_required:
-  description: Whether the system needs a reboot.
-  returned: success
-  type: bool
-runs_controller:
-  description: Whether this play runs on the host, or in a container there.
-  returned: success
-  type: bool
-"""
+EXAMPLES = "# Private."
 
 from ansible.module_utils.basic import AnsibleModule
 

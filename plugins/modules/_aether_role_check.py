@@ -20,10 +20,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Check the variables of the role
-  pragmatica.aether._aether_role_check:
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 needs_facts:

@@ -26,14 +26,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Warn if no keeper saves the change
-  pragmatica.aether._aether_saved:
-    keeper_port: 9186
-"""
-
-RETURN = r"""
-"""
+EXAMPLES = "# Private."
 
 from ..module_utils.operations.state import saved_change as saved
 from ..module_utils.run_operation import run_module

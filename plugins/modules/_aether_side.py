@@ -43,18 +43,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Ask the members and their keepers
-  pragmatica.aether._aether_side:
-    check: survey
-"""
-
-RETURN = r"""
-survey:
-  description: What the plan of a switchover needs to know about the cluster.
-  returned: with O(check=survey)
-  type: dict
-"""
+EXAMPLES = "# Private."
 
 from ..module_utils.operations.switchover import side
 from ..module_utils.run_operation import run_module

@@ -41,17 +41,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Inspect the host
-  pragmatica.aether._aether_standby:
-"""
-
-RETURN = r"""
-found:
-  description: The note, and what else the plan of a switchover needs.
-  returned: when the host was inspected
-  type: dict
-"""
+EXAMPLES = "# Private."
 
 import json
 import os

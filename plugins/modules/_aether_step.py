@@ -25,11 +25,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Find out what an earlier run has left
-  pragmatica.aether._aether_step:
-    unfinished: true
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 step:

@@ -27,11 +27,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = r"""
-- name: Check aether_from and aether_to
-  pragmatica.aether._aether_switchover:
-    step: groups
-"""
+EXAMPLES = "# Private."
 
 RETURN = r"""
 summary:

@@ -173,7 +173,7 @@ members:
       All are from 0 to 1. C(heap_max) is in bytes.
     - C(requests), the calls per second that it has served; C(latency), their mean in milliseconds; C(latency_rise) from the first half of the window
       to the second. Null means unknown, or no calls.
-    - C(machine), what M(pragmatica.aether.aether_host_info) measured on its host.
+    - C(machine), the processors, memory and disk of its host, where the play has inspected it.
   returned: when a member was measured
   type: list
   elements: dict

@@ -50,8 +50,8 @@ options:
     version_added: 0.5.0
   hosts:
     description: >-
-      The facts about the hosts that O(compare) needs. The default is the result of
-      M(pragmatica.aether.aether_host_info), if this play has registered it as C(aether__host).
+      The facts about the hosts that O(compare) needs. By default, those that the
+      collection's roles have gathered in this play.
     type: list
     elements: dict
     default: []

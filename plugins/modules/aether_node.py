@@ -71,13 +71,13 @@ options:
     elements: str
     default: []
   service:
-    description: B(Set by the collection's roles.) Further options of
-      M(pragmatica.aether.aether_service) for a start or a stop, such as C(service) and C(files).
+    description: B(Set by the collection's roles.) The name of the node's service, and the files
+      that a start or a stop writes.
     type: dict
     default: {}
   step:
-    description: B(Set by the collection's roles.) The node's step of a plan, from
-      M(pragmatica.aether.aether_plan_info). Without one the node keeps its peer list.
+    description: B(Set by the collection's roles.) The node's step of a plan.
+      Without one the node keeps its peer list.
     type: dict
     default: {}
   attempts:

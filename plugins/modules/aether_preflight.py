@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_preflight
-short_description: Part of role aether_preflight - check whether hosts are ready for a cluster
+short_description: Check whether hosts are ready for a cluster
 version_added: 0.1.0
 description:
   - Compares what the inventory wants with what the hosts showed, and says of everything that is wrong what to do about it.
@@ -53,14 +53,11 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""
-- name: Look at each host
-  pragmatica.aether.aether_preflight_info:
-    cluster_port: 8090
-    management_port: 8080
-    app_http_port: 8070
-  register: aether__look  # the next task looks for this name
+- name: Gather the facts about each host, and fail if one is not ready
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_preflight
 
-- name: Check whether the hosts are ready
+- name: Get the findings as data
   pragmatica.aether.aether_preflight:
     on_errors: report
   run_once: true

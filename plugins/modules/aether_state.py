@@ -203,9 +203,20 @@ path:
   returned: always
   type: str
 state:
-  description: As M(pragmatica.aether.aether_state_info) returns it.
+  description:
+    - What counts. C(blueprints), each C(id) with C(slices) of C(artifact), C(instances), C(minimum); C(counts), artifact to the instances that are wanted now,
+      null if unknown; C(thresholds), metric to C(warning) and C(critical); C(levels), logger to level; C(overrides), keys alone;
+      C(artifacts), those of the blueprints that the repository has, with C(sha1) and C(size).
+    - Null if no member answers.
   returned: when the members were asked
   type: dict
+  sample:
+    blueprints: [{id: "org.example:shop:1.0.0", slices: [{artifact: "org.example:cart:1.0.0", instances: 2, minimum: 1}], dependencies: [], further: []}]
+    counts: {"org.example:cart:1.0.0": 3}
+    thresholds: {cpu.usage: {warning: 0.6, critical: 0.9}}
+    levels: {}
+    overrides: []
+    artifacts: {}
 members:
   description: The members that show this state, the largest group that agrees.
   returned: when the members were asked
@@ -224,10 +235,14 @@ tied:
   type: list
   elements: str
 losses:
-  description: As M(pragmatica.aether.aether_state_info) returns it.
+  description: What cannot be restored, each with C(code), C(sentence), and the C(option) that allows it.
   returned: when the members were asked
   type: list
   elements: dict
+  sample:
+    - code: override
+      sentence: "The API hides the value of the configuration override my.key. Give it in aether_overrides."
+      option: aether_state_allow=override
 troubles:
   description: Sentences about members that answer, but whose state cannot be read.
   returned: when the members were asked

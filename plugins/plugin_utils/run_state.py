@@ -35,7 +35,7 @@ NO_PLAN: Result = {
 
 @dataclass(frozen=True)
 class RegisteredPlan:
-    """What tasks and plugins read of the result ``plan`` of aether_plan_info."""
+    """What tasks and plugins read of the result ``plan`` of _aether_plan_info."""
 
     data: Result  # all of it, for filters that hand it on
     change: str = ""
@@ -94,7 +94,7 @@ class HeldLock:
     hosts: Mapping[str, str] = field(default_factory=dict)  # the boot of each
 
     def on(self, host: str) -> dict[str, str]:
-        """Return what aether_service needs to renew the lock on this host."""
+        """Return what _aether_service needs to renew the lock on this host."""
         return {"run": self.run, "boot": self.hosts.get(host, "none")}
 
 
@@ -171,7 +171,7 @@ class HostResults:
 
     @property
     def inspection(self) -> Result:
-        """The result of aether_host_info, also of one that has failed."""
+        """The result of _aether_host_info, also of one that has failed."""
         return self._result("aether__host")
 
     @cached_property
@@ -235,12 +235,12 @@ class HostResults:
 
     @property
     def foreign_node(self) -> Result:
-        """The result of aether_adopt_info."""
+        """The result of _aether_adopt_info."""
         return self._result("aether__running")
 
     @property
     def adopted_nodes(self) -> Mapping[str, Result]:
-        """By host, the nodes that aether_adopt_check has accepted."""
+        """By host, the nodes that _aether_adopt_check has accepted."""
         return self._result("aether__adoption").get("members") or {}
 
     @property
@@ -406,7 +406,7 @@ class HostResults:
 
     @property
     def shown_state(self) -> Result:
-        """The result of aether_state_info, from before the first stop."""
+        """The result of _aether_state_info, from before the first stop."""
         return self._result("aether__seen")
 
     @property

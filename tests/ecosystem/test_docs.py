@@ -57,8 +57,9 @@ def test_every_link_inside_the_site_leads_somewhere(site):
 def test_every_module_role_filter_play_and_variable_is_there(site):
     for path in (ROOT / "plugins" / "modules").glob("aether_*.py"):
         assert (site / "reference" / (path.stem + "_module.html")).exists(), path
-    for path in (ROOT / "plugins" / "filter").glob("*.yml"):
+    for path in (ROOT / "plugins" / "filter").glob("[a-z]*.yml"):
         assert (site / "reference" / (path.stem + "_filter.html")).exists(), path
+    assert list((site / "reference").glob("_*.html")) == []
     variables = text_of(site / "variables.html")
     for role in (ROOT / "roles").iterdir():
         assert (site / "reference" / (role.name + "_role.html")).exists(), role

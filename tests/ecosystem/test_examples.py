@@ -25,15 +25,13 @@ from support.files.example_files import SHOP, make_files
 from simnode.http import Response
 from simnode.testing import SimCluster, with_application
 
-# Two need systemd: tests/faults/test_way_back.py runs the example of aether_scratch, and the play rehearse has that of aether_rehearsal.
-# One needs a node that was installed by hand: tests/faults/test_adopt_of_odd_hosts.py runs the example of aether_adopt_check.
-MODULES = sorted(p for p in (ROOT / "plugins" / "modules").glob("aether_*.py") if p.stem not in ("aether_scratch", "aether_rehearsal", "aether_adopt_check"))
+MODULES = sorted((ROOT / "plugins" / "modules").glob("aether_*.py"))
 READS = ("GET", "HEAD")
 # What changes nothing although it is no GET: a blueprint that is only looked at, and what is refused for its lack of a value and tells whether a key may write.
 PROBES = ("/api/blueprint/validate",)
 ASKED_WITHOUT_VALUE = ("/api/thresholds", "/api/logging/levels")
 # They act on one host, and need no cluster.
-OF_ONE_HOST = {"aether_database_info", "aether_host_info", "aether_inventory_check", "aether_lock", "aether_preflight", "aether_preflight_info", "aether_reach_info", "aether_service", "aether_support_info"}
+OF_ONE_HOST = {"aether_database_info", "aether_preflight"}
 WRITING = {"aether_blueprint", "aether_deploy", "aether_drain", "aether_settings", "aether_state", "aether_threshold"}
 OLD = 'id = "org.example:old:1.0.0"\n[[slices]]\nartifact = "org.example:relic:1.0.0"\ninstances = 1\n'
 
@@ -118,7 +116,10 @@ def play(path, cluster, where):
     for number, task in enumerate(yaml.safe_load(text)):
         if path.stem == "aether_node" and task.get("become"):
             continue  # it needs systemd: tests/faults/test_node_examples.py
-        task.setdefault("run_once", "pragmatica.aether.aether_host_info" not in task)
+        if "ansible.builtin.import_role" in task:
+            tasks.append(task)
+            continue
+        task.setdefault("run_once", True)
         name, register = task["name"], task.get("register", "example%d" % number)
 
         def tell(refuse, name=name):
@@ -130,11 +131,7 @@ def play(path, cluster, where):
             tell(False), dict(task, register=register, failed_when="%s is failed or (%s is changed and checked is not changed)" % (register, register)),
             dict(task, name=name + ", again", register=register, failed_when="%s is failed or (%s is changed and not ansible_check_mode)" % (register, register)),
         ]
-    own = {
-        "aether_lock": {"path": str(where / "lock")},
-        "aether_service": {"cluster_port": cluster.ports["n1"][0], "management_port": cluster.ports["n1"][1], "settle": 0},
-        "aether_drain": {"intent_path": str(where / "intents")},
-    }
+    own = {"aether_drain": {"intent_path": str(where / "intents")}}
     return [{
         "hosts": "aether_nodes", "gather_facts": False, "environment": {"PATH": "%s:%s" % (where / "bin", os.environ["PATH"])},
         "module_defaults": {"pragmatica.aether." + module: values for module, values in own.items()}, "tasks": tasks,
@@ -172,8 +169,6 @@ def test_every_example_runs_and_again_and_in_check_mode_against_a_cluster_that_t
         }
         (tmp_path / "data").mkdir()
         variables = {"aether_jar": str(tmp_path / "my-slice-1.0.0.jar"), "aether_data_dir": str(tmp_path / "data"), "aether_user": "root"}
-        if path.stem == "aether_plan_info":  # it writes nothing, and refuses a temporary folder
-            del variables["aether_data_dir"]
         inventory = {"all": {"hosts": {"localhost": host}}, "aether_nodes": {"hosts": hosts, "vars": variables}}
         (tmp_path / "inventory.yml").write_text(yaml.safe_dump(inventory), encoding="utf-8")
         (tmp_path / "examples.yml").write_text(yaml.safe_dump(play(path, cluster, tmp_path), sort_keys=False), encoding="utf-8")

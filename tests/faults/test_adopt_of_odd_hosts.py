@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import by_hand
 import pytest
-from lab import BLUEPRINT, SLICES, Lab, examples_of, slice_jar
+from lab import BLUEPRINT, SLICES, Lab, slice_jar
 
 THREE = ["n1", "n2", "n3"]
 PACKAGED = "/usr/lib/systemd/system/shop.service"
@@ -49,13 +49,6 @@ def lab(tmp_path_factory):
 
 def command(lab, host):
     return lab.pool.exec(host, "ps", "-ww", "-o", "user=,args=", "-C", "java").stdout
-
-
-def test_the_example_of_the_check_runs_as_documented(lab):
-    example = lab.play_of(examples_of("aether_adopt_check"), "aether_nodes")
-    refused = lab.play(example, THREE, ok=False)
-    assert "aether_java_options" in refused.text, refused.tail()
-    lab.play(example, THREE, *by_hand.paste(lab, refused.output))
 
 
 def test_a_step_that_fails_is_undone_and_the_next_run_goes_on(lab):

@@ -303,7 +303,7 @@ def test_the_roles_apply_a_renewal(lab):
 
 def test_the_support_bundle_finds_nothing_wrong_with_the_start(lab):
     tasks = [
-        {"pragmatica.aether.aether_support_info": {"node_id": "n1"}, "register": "host"},
+        {"pragmatica.aether._aether_support_info": {"node_id": "n1"}, "register": "host"},
         {"assert": {"that": "host.findings == []", "fail_msg": "{{ host.findings }}"}},
     ]
     assert "without API keys and TLS" not in lab.play(lab.play_of(tasks, "n1")).text

@@ -106,7 +106,7 @@ def test_a_user_without_a_home_saves_the_state_and_uploads_jars(lab):
     assert any(lab.folder.glob("saved/**/*.jar"))
     jars = "find /var/lib/aether/repository -name '*.jar'"
     shell(lab, "n2", f"{jars} -delete")
-    copy_jars = lab.play_of([{"pragmatica.aether.aether_slice_jars": {}}], "n1")
+    copy_jars = lab.play_of([{"pragmatica.aether._aether_slice_jars": {}}], "n1")
     lab.play(copy_jars, THREE, "-e", "ansible_user=ansible")
     assert shell(lab, "n2", jars)
 

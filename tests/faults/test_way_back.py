@@ -11,7 +11,6 @@ import re
 
 import hosts as sandbox
 import pytest
-from lab import examples_of
 from support.plays.full_restarts import FIVE, THREE, back, given, kill, scaled, whole
 
 FILES = "cat /etc/systemd/system/aether.service /etc/aether/*; readlink /opt/aether/current"
@@ -118,10 +117,9 @@ def test_scratch_nodes_reach_only_each_other_and_leave_nothing(lab):
     that = ["two.nodes[1].lines[:4] == %r" % wanted, "two.nodes[1].answered"]
     silent = {"nodes": [{"name": "c", "command": ["sleep", "4711"]}], "timeout": 600}
     tasks = [
-        *examples_of("aether_scratch"),
-        {"pragmatica.aether.aether_scratch": {"nodes": nodes, "settle": 0}, "register": "two"},
+        {"pragmatica.aether._aether_scratch": {"nodes": nodes, "settle": 0}, "register": "two"},
         {"ansible.builtin.assert": {"that": that, "fail_msg": "{{ two | to_json }}"}},
-        {"name": "Be killed", "pragmatica.aether.aether_scratch": silent},
+        {"name": "Be killed", "pragmatica.aether._aether_scratch": silent},
     ]
 
     def kill_the_module(_process):

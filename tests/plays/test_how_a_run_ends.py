@@ -118,15 +118,3 @@ def test_a_play_after_another_playbook_returns_the_lock(controller):
     code, output = controller.run(NEWEST, own, "pragmatica.aether.thresholds")
     assert code == 0 and "Take the lock on every host" in output, output
     assert controller.locks == []
-
-
-def test_the_documented_examples_of_the_filter_run(controller):
-    text = (ROOT / "plugins" / "filter" / "lock_verdict.yml").read_text(encoding="utf-8")
-    examples = yaml.safe_load(yaml.safe_load(text)["EXAMPLES"])
-    for task in examples:
-        if "pragmatica.aether.aether_lock" in task:
-            task["pragmatica.aether.aether_lock"]["path"] = "{{ aether_lock_path }}"
-    play = {"hosts": "aether_nodes", "gather_facts": False, "tasks": examples}
-    (controller.folder / "own.yml").write_text(json.dumps([play]), encoding="utf-8")
-    code, output = controller.run(NEWEST, str(controller.folder / "own.yml"))
-    assert code == 0 and "ok=3" in output and controller.locks == [], output

@@ -146,14 +146,6 @@
     state: restored
     path: states/before-the-upgrade
 
-- name: Compare the state of the members
-  pragmatica.aether.aether_state_info:
-  register: state
-
-- name: Show the state
-  ansible.builtin.debug:
-    msg: "{{ state.table }}"
-
 - name: Release what Maven has built, with migrations of the databases
   pragmatica.aether.aether_deploy:
     src: target/shop-1.1.0-blueprint.jar

@@ -600,26 +600,6 @@ Restore the state:
   tied: *id001
   troubles: *id001
   waited: *id011
-Compare the state of the members:
-  actions: *id001
-  api: str
-  changed: bool
-  cluster: *id004
-  endpoints: *id002
-  losses: *id001
-  members: *id002
-  msg: str
-  others: *id001
-  quorum: *id013
-  saved: *id001
-  state: *id018
-  table: *id002
-  tied: *id001
-  troubles: *id001
-  waited: *id011
-Show the state:
-  changed: bool
-  msg: *id002
 Release what Maven has built, with migrations of the databases:
   actions: *id012
   api: str

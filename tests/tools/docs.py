@@ -51,9 +51,10 @@ table.docutils td:first-child code:first-of-type { white-space: nowrap; }
 /* Furo has its own table of contents, and paints that of antsibull-docs as an error. */
 article .contents { display: none; }
 section[id^="pragmatica-aether-"] > h1 { font-size: 1.6rem; }
-.sidebar-tree li:has(> a[href*="_aether_"]) { display: none; }  /* private plugins */
 """
 LINK = re.compile(r"(?<!!)\[([^\]]+)\]\(([\w./-]+)(#[^)]*)?\)")
+PRIVATE_ENTRY = re.compile(r"^(\* .*pragmatica\.aether\._.*| +_\w+)\n", re.M)
+EMPTY_SECTION = re.compile(r"^[\w ]+\n~+\n+\.\. toctree::\n( +:.*\n)+\n+(?=\S|\Z)", re.M)
 
 
 def for_sphinx(page: Path) -> str:
@@ -90,8 +91,26 @@ def sidebar() -> str:
     return "\n".join(lines)
 
 
+def succeeds(*words: str) -> bool:
+    """Run a tool, and print what it says. Any output counts as a failure."""
+    collections = str(ROOT / ".dev" / "collections")
+    code, text = environments.tools().run(*words, ANSIBLE_COLLECTIONS_PATH=collections)
+    if code != 0 or text.strip():
+        print(text, file=sys.stderr)
+        return False
+    return True
+
+
+def remove_private_plugins(reference: Path) -> None:
+    """Delete their pages, and their lines in the index. All lookups are private."""
+    for page in reference.glob("_*.rst"):
+        page.unlink()
+    index = reference / "index.rst"
+    text = PRIVATE_ENTRY.sub("", index.read_text(encoding="utf-8"))
+    index.write_text(EMPTY_SECTION.sub("", text), encoding="utf-8")
+
+
 def build_site() -> int:
-    tools = environments.tools()
     shutil.rmtree(PLACE, ignore_errors=True)
     source = PLACE / "source"
     shutil.copytree(SITE, source)
@@ -105,35 +124,13 @@ def build_site() -> int:
     )
     reference = source / "reference"
     reference.mkdir()
-    steps = (
-        (
-            "antsibull-docs",
-            "collection",
-            "--use-current",
-            "--squash-hierarchy",
-            "--fail-on-error",
-            "--dest-dir",
-            str(reference),
-            "pragmatica.aether",
-        ),
-        (
-            "sphinx-build",
-            "-q",
-            "-W",
-            "--keep-going",
-            "-j",
-            "2",
-            "-b",
-            "html",
-            str(source),
-            str(PLACE / "html"),
-        ),
-    )
-    for words in steps:
-        code, text = tools.run(*words, ANSIBLE_COLLECTIONS_PATH=str(ROOT / ".dev" / "collections"))
-        if code != 0 or text.strip():
-            print(text, file=sys.stderr)
-            return 1
+    describe = ("collection", "--use-current", "--squash-hierarchy", "--fail-on-error")
+    if not succeeds("antsibull-docs", *describe, "--dest-dir", str(reference), "pragmatica.aether"):
+        return 1
+    remove_private_plugins(reference)
+    strict = ("-q", "-W", "--keep-going")
+    if not succeeds("sphinx-build", *strict, "-j2", "-b", "html", str(source), str(PLACE / "html")):
+        return 1
     print(PLACE / "html" / "index.html")
     return 0
 

@@ -19,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection impo
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import starts_at_once
 from jinja2 import Environment
 from yaml_parts import mappings
-from ansible_collections.pragmatica.aether.plugins.modules import aether_host_info, aether_preflight_info
+from ansible_collections.pragmatica.aether.plugins.modules import _aether_host_info, _aether_preflight_info
 
 ROOT = Path(__file__).resolve().parents[2]
 CODE = (".py", ".yml", ".yaml", ".java", ".sh")
@@ -111,7 +111,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
     connection = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]
     read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_minted_certificates", "aether_retired"}
     # So have the options of the modules that look at hosts.
-    read |= {"aether_" + option for option in {**aether_host_info.ARGUMENT_SPEC, **aether_preflight_info.ARGUMENT_SPEC}} & described
+    read |= {"aether_" + option for option in {**_aether_host_info.ARGUMENT_SPEC, **_aether_preflight_info.ARGUMENT_SPEC}} & described
     assert (read - not_only_variables - described, described - read) == (set(), set())
 
 
@@ -120,7 +120,7 @@ def test_serial_plays_stop_on_a_failed_and_on_an_unreachable_host():
     plays = [play for path in sorted((ROOT / "playbooks").rglob("*.yml")) for play in mappings(yaml.safe_load(path.read_text(encoding="utf-8"))) if "serial" in play]
     assert plays
     jinja = Environment()
-    jinja.filters["pragmatica.aether.starts_at_once"] = starts_at_once
+    jinja.filters["pragmatica.aether._starts_at_once"] = starts_at_once
     # Only the nodes of a new cluster may start at once.
     for play, generation, action in product(plays, ("alpha", "rc4"), ("restart", "stop")):
         steps = [{"host": "n1", "play": 1, "action": "form"}, {"host": "n2", "play": 1, "action": action}]

@@ -12,7 +12,7 @@
   ansible.builtin.import_tasks: note.yml
 
 - name: Stop and disable the node
-  pragmatica.aether.aether_service:
+  pragmatica.aether._aether_service:
     service: "{{ aether_service_name | default('aether') }}"
     state: stopped
     enabled: false

@@ -110,7 +110,7 @@ class Step:
 class Want:
     """What the operator asked for, and what the hosts show. All nodes are ids.
 
-    The first fields are options of aether_plan_info. Its documentation has the changes.
+    The first fields are options of _aether_plan_info. Its documentation has the changes.
     ``only``: members that ``restart`` restarts; empty for all.
     ``outdated``: their release is not the one of the inventory.
     ``restarted_within``: members that started less than so many seconds ago do not restart again.

@@ -22,7 +22,7 @@ ROWS = {ALPHA: alpha.ROWS, RC4: rc4.ROWS}
 
 
 def run(params: Options, runner: Runner, folder: str, say: Callable[[str], None]) -> Data:
-    """``params`` and the result are those of aether_rehearsal.
+    """``params`` and the result are those of _aether_rehearsal.
 
     ``folder``: for the saved state. ``say``: gets a line for each step.
     """

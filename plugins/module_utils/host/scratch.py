@@ -118,7 +118,7 @@ class Scratch:
         self.module.run_command(["systemctl", "stop", self.unit])
 
     def start(self, node: Node) -> None:
-        """``node``: see the option ``nodes`` of aether_scratch. It may start again later."""
+        """``node``: see the option ``nodes`` of _aether_scratch. It may start again later."""
         home = self.folder / node["name"]
         self.starts[node["name"]] += 1
         (home / "output").unlink(missing_ok=True)
@@ -193,7 +193,7 @@ class Scratch:
             return thread.submit(entered).result()
 
     def _copy(self, file: Mapping[str, Any], home: Path) -> str:
-        """Write the file as aether_service would, but below ``home``. Returns where."""
+        """Write the file as _aether_service would, but below ``home``. Returns where."""
         content, copy = text_of(file), home / "files" / file["path"].lstrip("/")
         if file["shared"]:
             content = with_lines(read_text(file["path"]), content)

@@ -4,9 +4,9 @@
 
 """The files of a support bundle, and the problems on its first page.
 
-Pure functions. A host is a dict of plugin_utils/hosts/facts.py with the results of aether_host_info
-(``look``) and aether_support_info (``report``), which may have failed. ``cluster`` is the result of
-operations/status/support_bundle.py, or only ``msg`` if that failed.
+Pure functions. A host is a dict of plugin_utils/hosts/facts.py with the results of
+_aether_host_info (``look``) and _aether_support_info (``report``), which may have failed.
+``cluster`` is the result of operations/status/support_bundle.py, or only ``msg`` if that failed.
 """
 
 from __future__ import annotations

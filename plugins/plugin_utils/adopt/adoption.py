@@ -118,7 +118,7 @@ class Member:
 
 
 class Adoption:
-    """``hosts``: with the result of aether_adopt_info."""
+    """``hosts``: with the result of _aether_adopt_info."""
 
     def __init__(self, hosts: Sequence[HostVariables]):
         self.hosts = hosts

@@ -4,7 +4,7 @@
 
 """The variables with which node_files.py would make a node as one that runs.
 
-``facts``: what aether_adopt_info returned as ``node``. docs/product.md 1 and 9 say how the product
+``facts``: what _aether_adopt_info returned as ``node``. docs/product.md 1 and 9 say how the product
 reads its arguments, its environment and its file.
 """
 

@@ -22,7 +22,7 @@ from ..render.generations import of_inventory
 from ..render.node_files import NodeFiles
 from .proof import Proof
 
-Seen = Mapping[str, Any]  # of aether_host_info
+Seen = Mapping[str, Any]  # of _aether_host_info
 
 
 def refusals(inventory: Inventory, seen: Seen, proof: Proof) -> Iterator[Finding]:

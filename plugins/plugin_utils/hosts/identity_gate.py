@@ -22,7 +22,7 @@ from ..inventory.variables import HostVariables, value_of, wrong_variables
 from ..render.generations import installed_id
 from ..run_state import HostResults
 
-Seen = Mapping[str, Any]  # node_id, peers, active and foreign, as aether_host_info returns them
+Seen = Mapping[str, Any]  # node_id, peers, active and foreign, as _aether_host_info returns them
 
 
 def identity_refusal(nodes: Sequence[HostVariables], visits: Mapping[str, Seen]) -> str:
@@ -65,7 +65,7 @@ def _failure(refusal: str) -> Data:
 
 
 def own_names(variables: HostVariables) -> list[str]:
-    """List the options that aether_uninstall needs to find this cluster's services on the host."""
+    """List the options that _aether_uninstall needs to find this cluster's services on the host."""
     names = []
     for option in ("service", "keeper_service_name", "state_dir"):
         name = variable_of(option)

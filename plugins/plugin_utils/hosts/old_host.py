@@ -32,7 +32,7 @@ def wrong_old_host(
     """``hostvars | wrong_old_host(groups, 'aether_nodes', 'old', 'n3', facts)`` -> a sentence.
 
     Why the node on the old host must not be stopped in place of n3. Empty if it may. ``facts``:
-    what aether_host_info returned for the old host.
+    what _aether_host_info returned for the old host.
     """
     inventory = Inventory({"hostvars": hostvars, "groups": groups})
     cluster, node, peers = inventory.cluster_of(host), facts.get("node_id"), facts.get("peers")

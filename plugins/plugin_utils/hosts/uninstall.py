@@ -20,7 +20,7 @@ from ..inventory.variables import as_list
 from ..run_state import HostResults
 from .identity_gate import identity_refusal
 
-Looks = Mapping[str, Mapping[str, Data]]  # host -> the result ``parts`` of aether_uninstall
+Looks = Mapping[str, Mapping[str, Data]]  # host -> the result ``parts`` of _aether_uninstall
 DONE = "Nothing of the cluster %s is left to remove."
 ENDS = "The cluster %s and its applications end for good."
 
@@ -33,7 +33,7 @@ def uninstall_plan(
     cluster: str,
     dead: Any = "",
 ) -> Data:
-    """See uninstall_plan.yml."""
+    """See plugins/filter/_uninstall_plan.yml."""
     inventory = Inventory({"hostvars": hostvars, "groups": groups, "aether_group": group})
     answers = {host: HostResults.of(hostvars, host).installed_parts for host in play_hosts}
     looks = {host: answer["parts"] for host, answer in answers.items() if "parts" in answer}

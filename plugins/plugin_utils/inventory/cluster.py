@@ -43,7 +43,7 @@ MEMBER_VARIABLES = (
     "aether_node_id",
     "aether_tls",
 )
-# Options of aether_service that are the same for every task on a host.
+# Options of _aether_service that are the same for every task on a host.
 SERVICE_OPTIONS = ("service", "install_dir", "cluster_port", "management_port")
 # Options of modules whose variables have other names than theirs.
 OTHER_NAMES = {

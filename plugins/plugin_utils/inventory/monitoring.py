@@ -24,7 +24,7 @@ COLOUR = re.compile(r"(?<![a-z])(blue|green)(?![a-z])")
 
 
 def watched_groups(hostvars: Any, host: str, group: str = "", named: Any = ()) -> list[str]:
-    """See watched_groups.yml."""
+    """See plugins/filter/_watched_groups.yml."""
     groups = _groups(hostvars, host)
     names = list(dict.fromkeys(as_list(named or [])))
     for name in names:
@@ -65,7 +65,7 @@ def watched_elsewhere(hostvars: Any, host: str) -> list[str]:
 
 
 def watching(hosts: Iterable[str], hostvars: Any, group: str = "") -> list[str]:
-    """See watching.yml."""
+    """See plugins/filter/_watching.yml."""
 
     def watches(host: str) -> bool:
         own = own_group(hostvars, host) or group

@@ -44,7 +44,7 @@ def forget_in_users_task(running: RunningTask) -> list[Key]:
     """Forget those that plugins derive from the variables themselves, and list them."""
     folders = Path(running.task.get_path()).resolve().parents
     is_ours = ROOT / "roles" in folders or ROOT / "playbooks" in folders
-    if is_ours or running.task.action.endswith("aether_inventory_check"):  # that replaces them
+    if is_ours or running.task.action.endswith("_aether_inventory_check"):  # that replaces them
         return []
     notes = own_facts(running, running.all_hosts)
     derived = [key for key, note in notes.items() if note.get("is_derived")]

@@ -18,7 +18,7 @@ from ...module_utils.generations.rc4.ids import members_now, name_in
 from ...module_utils.host.jars.node_jar import generation_on, of_jar
 from ..inventory.variables import Variables, value_of
 
-Seen = Mapping[str, Any]  # of aether_host_info or aether_preflight_info
+Seen = Mapping[str, Any]  # of _aether_host_info or _aether_preflight_info
 
 
 def of_inventory(variables: Variables, looks: Iterable[Seen]) -> Data:

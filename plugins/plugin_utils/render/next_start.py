@@ -23,7 +23,7 @@ from .node_files import NodeFiles, node_findings
 
 
 def next_start(inventory: Inventory) -> Data:
-    """Return the options of aether_service. Raises AnsibleError if the node could not start."""
+    """Return the options of _aether_service. Raises AnsibleError if the node could not start."""
     variables = inventory.here
     run = RunState(inventory.hostvars, variables.host)
     state = run.own.state

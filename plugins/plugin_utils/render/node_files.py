@@ -80,7 +80,7 @@ class NodeFiles:
         return value_of("aether_" + name, self.variables)
 
     def service(self) -> Data:
-        """The options of aether_service."""
+        """The options of _aether_service."""
         found = {o: value_of(variable_of(o), self.variables) for o in SERVICE_OPTIONS}
         found["timeout"] = self["ready_timeout"]
         if self.step.lock:
@@ -188,7 +188,7 @@ def certificate_files(variables: Variables, user: str, group: str) -> list[Data]
 
 
 def taking_over(service: Data, runs: Variables) -> Data:
-    """The options of aether_service for a node that was installed by hand.
+    """The options of _aether_service for a node that was installed by hand.
 
     Its environment is in the inventory now. So no former line stays in a shared file, and no
     drop-in that would overrule the inventory.

@@ -42,7 +42,7 @@ class Rehearsal:
         ]
 
     def options(self) -> Data:
-        """Of aether_rehearsal."""
+        """Of _aether_rehearsal."""
         return {
             "nodes": [self._node(number) for number in range(len(NAMES))],
             "api": self.api,

@@ -42,7 +42,7 @@ class ScratchNode:
         return ":".join([*node, "127.0.0.1", port])
 
     def options(self) -> Data:
-        """Of aether_scratch."""
+        """Of _aether_scratch."""
         node = self.node
         lines = node.unit().splitlines()
         runtime = "=-/run/%s/" % node["service_name"]  # belongs to the node that runs
@@ -74,7 +74,7 @@ class ScratchNode:
         return [w.replace(folder + "/current/", release) if self.release else w for w in words]
 
     def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
-        """``outcome``: what aether_scratch returned for the node."""
+        """``outcome``: what _aether_scratch returned for the node."""
         node = self.node
         wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step.entries}
         wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)

@@ -40,7 +40,7 @@ def wanted_node(
 ) -> Data:
     """The fields of a WantedNode (cluster/host.py). Raises as NodeFiles does.
 
-    ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
+    ``seen``: of _aether_host_info. What a plan decides stays as it is there, such as the peer list.
     ``members``: of the inventory.
     """
     peers = seen["peers"] or NO_STEP.entries

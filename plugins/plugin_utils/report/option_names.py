@@ -42,7 +42,7 @@ MADE_OF = {
     "aether_blueprint": {"src": "aether_blueprint"},
     "aether_capacity_info": {"window": "aether_window_seconds"},
     "aether_deploy": {"src": "aether_blueprint"},
-    "aether_plan_info": {"change": "aether_change", "confirmed_dead": "aether_confirm_dead"},
+    "_aether_plan_info": {"change": "aether_change", "confirmed_dead": "aether_confirm_dead"},
 }
 
 

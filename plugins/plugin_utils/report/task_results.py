@@ -16,7 +16,7 @@ from ..ansible_compat.variables import variables_in_play
 BUILDS_A_STEP = "_aether_step"
 # Modules that start or stop nodes and keepers.
 CHANGES_A_MEMBER = "aether_node"
-CHANGING = (CHANGES_A_MEMBER, "aether_service", "_aether_keeper")
+CHANGING = (CHANGES_A_MEMBER, "_aether_service", "_aether_keeper")
 
 
 class TaskResults(CallbackBase):

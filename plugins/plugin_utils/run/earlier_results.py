@@ -23,7 +23,7 @@ from .steps_left import is_open
 
 @once_per_task
 def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
-    """See results_of.yml."""
+    """See plugins/filter/_results_of.yml."""
     run = RunState(hostvars, host)
     variables = HostVariables(hostvars, host)
     plan = run.plan

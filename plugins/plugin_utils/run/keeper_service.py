@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What role aether_keeper asks of aether_service on one host."""
+"""What role aether_keeper asks of _aether_service on one host."""
 
 from __future__ import annotations
 
@@ -120,7 +120,7 @@ def _check_downgrade(host: str, inspection: Variables) -> None:
 
 
 def has_files(installed: Mapping[str, str], files: Sequence[Data]) -> bool:
-    """Whether aether_service would write none. ``installed``: see host/inspection.py."""
+    """Whether _aether_service would write none. ``installed``: see host/inspection.py."""
     return all(_is_installed(file, installed.get(file["path"], "")) for file in unpacked(files))
 
 

@@ -32,9 +32,9 @@ from .lifetime import name_of
 def as_this_run(
     host: RemoteHost, options: Mapping[str, Any], visit: Callable[[Data], Data]
 ) -> Data:
-    """Visit a host with these options of aether_lock. The lock has a heartbeat while it is held.
+    """Visit a host with these options of _aether_lock. The lock has a heartbeat while it is held.
 
-    ``visit`` returns the result of aether_lock, or one that has it as ``lock``.
+    ``visit`` returns the result of _aether_lock, or one that has it as ``lock``.
     """
     lock = {
         **options,
@@ -84,7 +84,7 @@ def lock_verdict(
     dead: Sequence[str] = (),
     inspected: bool = False,
 ) -> Data:
-    """See lock_verdict.yml."""
+    """See plugins/filter/_lock_verdict.yml."""
     if inspected:
         results = {
             host: HostResults.of(hostvars, host).inspection.get("lock", {}) for host in play_hosts

@@ -33,7 +33,7 @@ TRIES = 3
 
 
 def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
-    """See note_for_way_back.yml."""
+    """See plugins/filter/_note_for_way_back.yml."""
     run = RunState(hostvars, host)
     variables = HostVariables(hostvars, host)
     api = run.plan.api
@@ -76,7 +76,7 @@ def _used_ids(run: RunState) -> list[str]:
 
 
 def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
-    """See way_back.yml."""
+    """See plugins/filter/_way_back.yml."""
     run = RunState(hostvars, hosts[0])
     notes = {host: run.of(host).rollback_note for host in hosts}
     noted = {host: Former(**plain(note)) for host, note in notes.items() if note}

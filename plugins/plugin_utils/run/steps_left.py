@@ -101,7 +101,7 @@ def planned(
 
 
 def starts_at_once(hostvars: Any) -> int:
-    """See starts_at_once.yml."""
+    """See plugins/filter/_starts_at_once.yml."""
     run = RunState.of_newest_plan(hostvars)
     return len(run.plan.steps) if run and starts_together(run.plan) else 1
 

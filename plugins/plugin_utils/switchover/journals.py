@@ -36,7 +36,7 @@ def read_exceptions(
     def ask(host: str) -> list[str]:
         try:
             visit = other_host(action, variables[host])
-            result = visit.run("pragmatica.aether.aether_service", {**options[host], "timeout": 0})
+            result = visit.run("pragmatica.aether._aether_service", {**options[host], "timeout": 0})
         except (AnsibleError, OSError):
             return []
         return root_causes(result.get("start", {}).get("lines", ()))

@@ -142,7 +142,7 @@ def _command(inventory: Inventory, source: str, target: str, *flags: str) -> str
 
 
 def switchover_hosts(hostvars: Any, target: str, stage: str) -> list[str]:
-    """See switchover_hosts.yml."""
+    """See plugins/filter/_switchover_hosts.yml."""
     if not hostvars:  # as in a syntax check
         return []
     variables = raw_variables(hostvars, next(iter(hostvars)))

@@ -14,8 +14,8 @@
 
 - name: Refuse a release that the collection cannot operate
   ansible.builtin.fail:
-    msg: "{{ aether__local_jar | pragmatica.aether.jar_refusal }} No changes were made. [release]"
+    msg: "{{ aether__local_jar | pragmatica.aether._jar_refusal }} No changes were made. [release]"
   when:
     - not aether__lists_findings | default(false)
-    - aether__local_jar | pragmatica.aether.jar_refusal | length > 0
+    - aether__local_jar | pragmatica.aether._jar_refusal | length > 0
     - not aether__may_lack_jar | default(false) or lookup('pragmatica.aether._gate', 'has_usable_jar')

@@ -20,7 +20,7 @@
       when: aether_java_install | bool
 
     - name: Look at the installed Java
-      pragmatica.aether.aether_host_info:
+      pragmatica.aether._aether_host_info:
       register: aether__java_now
 
     - name: Refuse a host without a suitable Java

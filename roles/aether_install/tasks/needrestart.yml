@@ -5,7 +5,7 @@
 # After an update of a library, needrestart would restart the nodes of all hosts, with no quorum check.
 # The file is also written where needrestart is not installed yet.
 - name: Keep needrestart from restarting the node
-  pragmatica.aether.aether_service:
+  pragmatica.aether._aether_service:
     service: "{{ aether_service_name }}"
     files: ["{{ aether__needrestart_file }}"]
     report: false

@@ -9,7 +9,7 @@
 
 - name: Check that Ansible can use zypper
   ansible.builtin.assert:
-    that: "'community.general' | pragmatica.aether.installed_collection"
+    that: "'community.general' | pragmatica.aether._installed_collection"
     fail_msg: >-
       To install packages on SUSE, Ansible needs the collection community.general on the controller. Install it with: ansible-galaxy collection install
       community.general [no_collection]

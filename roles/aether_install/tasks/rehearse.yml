@@ -11,7 +11,7 @@
   ansible.builtin.import_tasks: verify.yml
 
 - name: Start three nodes, and try what the playbooks rely on (some minutes)
-  pragmatica.aether.aether_rehearsal:
+  pragmatica.aether._aether_rehearsal:
     jar: "{{ aether__local_jar }}"
     directory: "{{ aether_bundle_dir | default(omit) }}"
   become: true

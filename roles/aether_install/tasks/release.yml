@@ -21,7 +21,7 @@
   when: aether__host.user_exists or not ansible_check_mode
   block:
     - name: Create the directories, and remove old releases
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether_service_name }}"
         files: "{{ aether__folders + aether__missing_files }}"
         absent: "{{ aether__host.removable | map('regex_replace', '^', aether_install_dir ~ '/releases/') }}"

@@ -9,4 +9,4 @@
 
 - name: Download the JAR, or refuse its version
   ansible.builtin.include_tasks: download_or_refuse.yml
-  when: aether__jar_url is truthy or aether__local_jar | pragmatica.aether.jar_refusal is truthy
+  when: aether__jar_url is truthy or aether__local_jar | pragmatica.aether._jar_refusal is truthy

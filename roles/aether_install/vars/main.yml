@@ -10,7 +10,7 @@ aether__brings_jar: "{{ not aether__named_release and (aether__jar or aether__ja
 aether__user_group: "{{ lookup('pragmatica.aether._variable', 'aether_user_group', default=aether__host_group) }}"
 aether__host_group: "{{ (aether__host | default({})).default_group | default('aether') }}"
 # The checksum names the release on the hosts, because two builds may have one version (docs/product.md 1).
-aether__sha256: "{{ aether__jar | pragmatica.aether.jar_checksum(aether__jar_url, aether__jar_sha256) }}"
+aether__sha256: "{{ aether__jar | pragmatica.aether._jar_checksum(aether__jar_url, aether__jar_sha256) }}"
 aether__downloaded: "{{ aether_download_dir | expanduser | realpath }}/aether-node-{{ aether__wanted_release }}.jar"
 aether__local_jar: "{{ aether__downloaded if aether__jar_url else aether__jar | expanduser | realpath }}"
 aether__release_dir: "{{ aether_install_dir }}/releases/{{ aether__wanted_release }}"
@@ -32,7 +32,7 @@ aether__needrestart_file:
     # Managed by the collection pragmatica.aether. Restart nodes with its play rolling_restart.
     $nrconf{override_rc}{'^{{ aether_service_name | regex_escape }}[.]service$'} = 0;
 aether__missing_files: "{{ [] if aether__needrestart in aether__host.paths else [aether__needrestart_file] }}"
-aether__lacks_folders: "{{ aether__host.paths | pragmatica.aether.lacks_folders(aether__folders) }}"
+aether__lacks_folders: "{{ aether__host.paths | pragmatica.aether._lacks_folders(aether__folders) }}"
 aether__lacks_jar: "{{ aether__brings_jar and aether__sha256 not in aether__host.paths.values() | join }}"
 aether__lacks_account: "{{ not aether__host.user_exists or aether__shared_paths | length > 0 and aether__needs_group }}"
 aether__lacks_something: "{{ aether__needs_java or aether__lacks_account or aether__lacks_folders or aether__lacks_jar }}"

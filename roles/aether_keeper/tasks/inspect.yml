@@ -4,7 +4,7 @@
 ---
 # For _aether_choice, in a playbook without a plan.
 - name: Look for saved states on the hosts that can be reached
-  pragmatica.aether.aether_host_info:
+  pragmatica.aether._aether_host_info:
   become: true
   timeout: 60  # ssh waits for minutes if its host has died during an open connection
   ignore_errors: true

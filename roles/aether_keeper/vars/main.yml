@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 aether__keeper_all: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
-aether__earlier: "{{ hostvars | pragmatica.aether.results_of(inventory_hostname) }}"
+aether__earlier: "{{ hostvars | pragmatica.aether._results_of(inventory_hostname) }}"
 aether__has_state_work: "{{ aether__earlier.may_lack_state or aether__copied }}"
 aether__copied: "{{ aether__earlier.full_restart | length > 0 or aether__earlier.brings_state }}"
 aether__keeper_fails: "{{ not aether__kept.start.listening | default(true) }}"

@@ -4,7 +4,7 @@
 ---
 # If two runs begin together, one is refused here, before it touches the other hosts.
 - name: Take the lock on the first host
-  pragmatica.aether.aether_lock:
+  pragmatica.aether._aether_lock:
     doing: "{{ aether__lock_request.doing }}"
     seconds: "{{ aether__lock_request.seconds }}"
     instead_of: "{{ aether__lock_request.instead_of }}"

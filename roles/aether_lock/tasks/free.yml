@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Return the cluster's lock
-  pragmatica.aether.aether_lock:
+  pragmatica.aether._aether_lock:
     state: freed
     path: "{{ aether_lock_path }}"
   become: true

@@ -4,7 +4,7 @@
 ---
 # Fails if another run has the lock now, for example because the controller has slept.
 - name: Renew the cluster's lock
-  pragmatica.aether.aether_lock:
+  pragmatica.aether._aether_lock:
     state: kept
     seconds: "{{ aether_lock_seconds }}"
     boot: "{{ aether__lock_verdict.hosts[aether__item] | default('none') }}"

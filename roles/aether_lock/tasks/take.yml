@@ -6,7 +6,7 @@
   ansible.builtin.import_tasks: first_host.yml
 
 - name: Take the lock on every host
-  pragmatica.aether.aether_lock:
+  pragmatica.aether._aether_lock:
     doing: "{{ aether__lock_request.doing }}"
     seconds: "{{ aether__lock_request.seconds }}"
     instead_of: "{{ aether__lock_request.instead_of }}"

@@ -16,7 +16,7 @@
   when: aether__lock_first.held | default(true)
 
 - name: Take the lock on the hosts outside of the play
-  pragmatica.aether.aether_lock:
+  pragmatica.aether._aether_lock:
     doing: "{{ aether__lock_request.doing }}"
     seconds: "{{ aether__lock_request.seconds }}"
     instead_of: "{{ aether__lock_request.instead_of }}"

@@ -9,7 +9,7 @@
   block:
     - name: Count the hosts that hold the lock
       ansible.builtin.set_fact:
-        aether__lock_verdict: "{{ hostvars | pragmatica.aether.lock_verdict(*aether__lock_answers) }}"
+        aether__lock_verdict: "{{ hostvars | pragmatica.aether._lock_verdict(*aether__lock_answers) }}"
       run_once: true
 
     - name: Return the lock, and refuse while another run changes the cluster

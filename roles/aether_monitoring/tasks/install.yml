@@ -74,7 +74,7 @@
 
     # One task writes the files and restarts, so that no interruption leaves an exporter with old ones.
     - name: Start the exporter, or restart after changes
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether_monitoring_service_name }}"
         files: "{{ aether__exporter_files }}"
         state: "{{ 'restarted' if aether__exporter_is_new else 'started' }}"
@@ -96,7 +96,7 @@
   block:
     # It is there before the package, which keeps it. So after an interruption, the next run knows that the configuration is its own.
     - name: Write the first line of the configuration of Prometheus
-      pragmatica.aether.aether_service:
+      pragmatica.aether._aether_service:
         service: "{{ aether_monitoring_prometheus_service }}"
         files: [{path: "{{ aether_monitoring_config_path }}", content: "# Managed by the collection pragmatica.aether.\n"}]
         report: false

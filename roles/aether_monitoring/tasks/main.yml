@@ -10,7 +10,7 @@
 
 # This refuses a masked service and a folder of others, before anything is installed.
 - name: Compare the files of the exporter
-  pragmatica.aether.aether_service:
+  pragmatica.aether._aether_service:
     service: "{{ aether_monitoring_service_name }}"
     files: "{{ aether__exporter_files }}"
     report: false

@@ -5,15 +5,15 @@
 # A host watches the cluster that its own aether_group names, and the other side of a blue-green pair.
 # Variables of the members are not visible on a host of another group.
 aether__named: ["{{ aether_group | default('') }}", "{{ aether_monitoring_groups }}"]
-aether__sides: "{{ hostvars | pragmatica.aether.watched_groups(inventory_hostname, *aether__named) }}"
+aether__sides: "{{ hostvars | pragmatica.aether._watched_groups(inventory_hostname, *aether__named) }}"
 aether__nodes: "{{ aether__sides[0] }}"
 # With a virtual environment, pip installs the libraries.
 aether__exporter_packages: [python3-prometheus-client, python3-cryptography]
 aether__names: "{{ query('ansible.builtin.varnames', '^aether_monitoring_') }}"
 aether__given: "{{ dict(aether__names | zip(query('ansible.builtin.vars', *aether__names))) }}"
-aether__rules: "{{ aether__given | pragmatica.aether.alert_rules }}"
+aether__rules: "{{ aether__given | pragmatica.aether._alert_rules }}"
 aether__pair: {group: "{{ aether__nodes }}", other_sides: "{{ aether__sides[1:] }}", host: "{{ inventory_hostname }}"}
-aether__exporter_files: "{{ aether__given | pragmatica.aether.exporter_files(hostvars, groups, **aether__pair) }}"
+aether__exporter_files: "{{ aether__given | pragmatica.aether._exporter_files(hostvars, groups, **aether__pair) }}"
 # In check mode, changes on a new host cannot be predicted.
 aether__is_unknown: "{{ ansible_check_mode and aether__prometheus_config.content is not defined }}"
 # For the defaults that come from the cluster.

@@ -4,12 +4,12 @@
 ---
 # Before the members are asked: the inventory may not have their ports and keys yet.
 - name: Read the node that runs on the host
-  pragmatica.aether.aether_adopt_info:
+  pragmatica.aether._aether_adopt_info:
   register: aether__running
   no_log: true  # it has the node's secrets
   ignore_unreachable: true  # the next task names the host
 
 - name: Compare the nodes with the inventory
-  pragmatica.aether.aether_adopt_check:
+  pragmatica.aether._aether_adopt_check:
   run_once: true
   register: aether__adoption

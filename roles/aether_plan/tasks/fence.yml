@@ -4,7 +4,7 @@
 ---
 # systemd refuses to start the service as long as this file is there. Role aether_roll removes it.
 - name: Stop the old node and block the service
-  pragmatica.aether.aether_service:
+  pragmatica.aether._aether_service:
     service: "{{ aether__old_service }}"
     node_id: "{{ aether_replace }}"
     state: stopped
@@ -20,7 +20,7 @@
 
 # It would still write to the cluster.
 - name: Stop the keeper of the old host
-  pragmatica.aether.aether_service:
+  pragmatica.aether._aether_service:
     service: "{{ lookup(aether__read, aether__name, host=aether_old_host, default='aether-keeper') }}"
     state: stopped
     enabled: false

@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start a scratch node on the new host while the old member still serves
-  pragmatica.aether.aether_scratch:
+  pragmatica.aether._aether_scratch:
     step: "{{ aether__first_step }}"
   vars:
-    aether__first_step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
+    aether__first_step: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).step }}"
   when:
     - aether__first_step.node_id | default('') is truthy
     - aether_scratch_node | default(true) | bool

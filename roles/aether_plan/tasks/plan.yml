@@ -23,7 +23,7 @@
   when: aether__host_plan.fences or aether_change == 'full_restart'
 
 - name: Plan the change
-  pragmatica.aether.aether_plan_info:
+  pragmatica.aether._aether_plan_info:
     change: "{{ aether__change }}"
     differing: "{{ aether__own_play.differing | default([]) }}"
     order: "{{ aether__own_play.order | default([]) }}"

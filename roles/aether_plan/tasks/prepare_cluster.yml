@@ -22,6 +22,6 @@
   when: aether__host_plan.acts_before_steps
 
 - name: Copy missing JARs of slices
-  pragmatica.aether.aether_slice_jars:
+  pragmatica.aether._aether_slice_jars:
   run_once: true
   when: aether__plan.plan.copies_jars and not aether__changes_tls  # else the saved state brings them

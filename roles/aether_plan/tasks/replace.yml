@@ -19,14 +19,14 @@
 - name: Give the old host the variables of the cluster
   ansible.builtin.set_fact:
     "{{ item }}": "{{ lookup('ansible.builtin.vars', item) }}"  # noqa: var-naming[no-jinja]
-  loop: "{{ hostvars | pragmatica.aether.shared_variables(groups[aether__group], aether_old_host) }}"
+  loop: "{{ hostvars | pragmatica.aether._shared_variables(groups[aether__group], aether_old_host) }}"
   delegate_to: "{{ aether_old_host }}"
   delegate_facts: true
   run_once: true
   no_log: true
 
 - name: Look at the old host
-  pragmatica.aether.aether_host_info:
+  pragmatica.aether._aether_host_info:
     service: "{{ aether__old_service }}"
     refuse_foreign: true
   delegate_to: "{{ aether_old_host }}"
@@ -54,7 +54,7 @@
     quiet: true
   vars:
     aether__replacement: ["{{ aether__group }}", "{{ aether_old_host }}", "{{ aether_replace }}", "{{ aether__old }}"]
-    aether__problem: "{{ hostvars | pragmatica.aether.wrong_old_host(groups, *aether__replacement) }}"
+    aether__problem: "{{ hostvars | pragmatica.aether._wrong_old_host(groups, *aether__replacement) }}"
   run_once: true
 
 - name: Give the old host the id of its node
@@ -120,7 +120,7 @@
   block:
     # The plan would refuse this only when the old node is stopped.
     - name: Check that the members have the JARs of their slices
-      pragmatica.aether.aether_slice_jars:
+      pragmatica.aether._aether_slice_jars:
       run_once: true
 
     - name: Stop the old node for good

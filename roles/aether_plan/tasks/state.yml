@@ -11,10 +11,10 @@
   run_once: true
   when:
     - aether__plan.plan.save | default(false)
-    - not (hostvars | pragmatica.aether.results_of(inventory_hostname)).is_in_window
+    - not (hostvars | pragmatica.aether._results_of(inventory_hostname)).is_in_window
 
 - name: Look at the state, and for an interrupted restart
-  pragmatica.aether.aether_state_info:
+  pragmatica.aether._aether_state_info:
     endpoints: "{{ aether__endpoints }}"
     directory: "{{ aether_state_dir | default('~/aether-state') }}"
     temporary: true
@@ -46,7 +46,7 @@
 
 # Some nodes may run with the new TLS setting already.
 - name: Refuse to overwrite changes since the interrupted restart
-  pragmatica.aether.aether_state_info:
+  pragmatica.aether._aether_state_info:
     path: "{{ aether__seen.path }}"
     endpoints: "{{ item }}"
     refuse_newer: "{{ not aether_state_overwrite | default(false) | bool }}"

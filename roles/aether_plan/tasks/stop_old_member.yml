@@ -11,7 +11,7 @@
 - name: Stop the old member
   block:
     - name: Lock the old host, so that its keeper does not undo the drain
-      pragmatica.aether.aether_lock: &lock
+      pragmatica.aether._aether_lock: &lock
         state: "{{ aether__lock_state }}"  # a plain "freed" tells return_lock.py that all hosts are free
         doing: replace_node.yml
         path: "{{ aether_lock_path | default(omit) }}"
@@ -28,7 +28,7 @@
       ansible.builtin.import_tasks: fence.yml
   always:
     - name: Release the lock of the old host
-      pragmatica.aether.aether_lock: *lock
+      pragmatica.aether._aether_lock: *lock
       vars: {aether__lock_state: freed}
       when: *locks
 

@@ -11,4 +11,4 @@
     aether__sha256: ""  # no JAR comes from the controller
 
 - name: Keep the node's files, and copy its JARs
-  pragmatica.aether.aether_adopt:
+  pragmatica.aether._aether_adopt:

@@ -4,7 +4,7 @@
 ---
 # As one_batch.yml, for a serial or free play: its first host checks all of them, one after the other.
 - name: Look at the hosts
-  pragmatica.aether.aether_preflight_info:
+  pragmatica.aether._aether_preflight_info:
     listen: "{{ aether_preflight_listen | float * aether__hosts_to_check | length }}"
     askers: "{{ aether__hosts_to_check | length }}"
   delegate_to: "{{ aether__item }}"
@@ -24,7 +24,7 @@
   loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}
 
 - name: Test the ports between the hosts
-  pragmatica.aether.aether_reach_info:
+  pragmatica.aether._aether_reach_info:
     seconds: "{{ aether_preflight_wait }}"
     me: "{{ aether__item }}"
   delegate_to: "{{ aether__item }}"

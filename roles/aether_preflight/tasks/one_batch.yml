@@ -3,14 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look at the host
-  pragmatica.aether.aether_preflight_info:
+  pragmatica.aether._aether_preflight_info:
     listen: "{{ aether_preflight_listen }}"
     askers: "{{ ansible_play_batch | length }}"
   register: aether__look
   ignore_unreachable: true  # reported as a finding
 
 - name: Test the ports of every other host
-  pragmatica.aether.aether_reach_info:
+  pragmatica.aether._aether_reach_info:
     seconds: "{{ aether_preflight_wait }}"
     me: "{{ inventory_hostname }}"
   register: aether__probed

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look at the node, and refuse one that the inventory does not name
-  pragmatica.aether.aether_host_info:
+  pragmatica.aether._aether_host_info:
   vars: {aether__checks_identity: true}
   register: aether__before_reboot
   ignore_errors: false  # whatever your play says

@@ -5,7 +5,7 @@
 # Described in meta/argument_specs.yml.
 aether_ready_timeout: "{{ 120 if aether__built.step.api | default('') == 'rc4' else 60 }}"
 aether_node_id: "{{ inventory_hostname }}"
-aether_user_group: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).group }}"
+aether_user_group: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).group }}"
 
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_cluster_port: 8090

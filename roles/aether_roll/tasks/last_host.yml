@@ -8,7 +8,7 @@
     tasks_from: all_batches.yml
   when:
     - aether__batch.verifies
-    - not hostvars | pragmatica.aether.steps_left(group=aether_group | default('aether_nodes'))
+    - not hostvars | pragmatica.aether._steps_left(group=aether_group | default('aether_nodes'))
 
 - name: Shut out the hosts that a change has removed
   pragmatica.aether._aether_firewall:

@@ -16,7 +16,7 @@
   when: aether__member_step.renews_lock
 
 - name: Start a scratch node with the new configuration
-  pragmatica.aether.aether_scratch:
+  pragmatica.aether._aether_scratch:
     step: "{{ aether__member_step }}"
   when: aether__member_step.tries_scratch_node
 

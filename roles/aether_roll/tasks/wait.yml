@@ -4,11 +4,11 @@
 ---
 - name: Wait for aether_pause
   ansible.builtin.include_tasks: pause.yml
-  when: hostvars | pragmatica.aether.pauses(inventory_hostname, aether__member_step.play)
+  when: hostvars | pragmatica.aether._pauses(inventory_hostname, aether__member_step.play)
 
 - name: Find out what is left
   ansible.builtin.set_fact:
-    aether__left: "{{ hostvars | pragmatica.aether.steps_left(inventory_hostname, aether__member_step.play) }}"
+    aether__left: "{{ hostvars | pragmatica.aether._steps_left(inventory_hostname, aether__member_step.play) }}"
 
 # Then the same command leaves out the members that have restarted already.
 - name: Note when the restart began

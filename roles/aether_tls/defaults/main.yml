@@ -4,7 +4,7 @@
 ---
 # Described in meta/argument_specs.yml.
 aether_node_id: "{{ inventory_hostname }}"
-aether_user_group: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).group }}"
+aether_user_group: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).group }}"
 
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_tls: false

@@ -5,7 +5,7 @@
 # In a file of its own: Ansible refuses files with modules that it does not know, before it runs their first task.
 - name: Check that the collection community.crypto is installed
   ansible.builtin.assert:
-    that: "'community.crypto' | pragmatica.aether.installed_collection"
+    that: "'community.crypto' | pragmatica.aether._installed_collection"
     fail_msg: >-
       A private authority needs the collection community.crypto on the controller. Install it with: ansible-galaxy collection install community.crypto
       [no_collection]

@@ -43,7 +43,7 @@ def run(task, cluster, /, check_mode=False, progress=None, ids=None, on_host=Non
 
 
 def host(cluster, node, /, peers=(), **seen):
-    """What plugin_utils/hosts/facts.py tells aether_plan_info of a node's host. ``seen``: what differs in aether_host_info's answer."""
+    """What plugin_utils/hosts/facts.py tells _aether_plan_info of a node's host. ``seen``: what differs in _aether_host_info's answer."""
     port, management_port = cluster.ports[node]
     socket = "127.0.0.1:%d" % port
     return {
@@ -54,7 +54,7 @@ def host(cluster, node, /, peers=(), **seen):
 
 
 def start_of(cluster, node, **differs):
-    """What aether_service tells of a start of a simulated node."""
+    """What _aether_service tells of a start of a simulated node."""
     # The simulated nodes of these tests are no processes, so the lines of their settings are added.
     running = cluster.nodes.get(node)
     peers = running.settings.peers.items() if running else ()

@@ -23,7 +23,7 @@ UNIT, TOML = "/etc/systemd/system/aether.service", "/etc/aether/aether.toml"
 
 
 def as_written(name, peers, variables):
-    """What aether_host_info tells of a node that runs with these variables."""
+    """What _aether_host_info tells of a node that runs with these variables."""
     step = replace(NO_STEP, node=name, entries=peers, repositories=["local", "builtin"])
     files = NodeFiles(variables, step)
     line = files.unit().partition("\nExecStart=")[2].partition("\n")[0]

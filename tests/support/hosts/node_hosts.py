@@ -25,7 +25,7 @@ FILE = "/etc/aether/aether.toml"
 
 
 class Host:
-    """The host of a simulated node. It does there what module aether_service would do.
+    """The host of a simulated node. It does there what module _aether_service would do.
 
     ``content``: of the node's only file; with "broken" in it the node never gets ready.
     ``out_of_sync``: how many of the next starts end out of sync.
@@ -37,7 +37,7 @@ class Host:
         self.calls, self.locks, self.peers = [], [], None
 
     def __call__(self, module, options):
-        assert module == "aether_service"
+        assert module == "_aether_service"
         self.calls.append(options["state"])
         self.locks.append(options.get("lock"))
         changed = self.write(options)

@@ -64,7 +64,7 @@ class Machine:
         asked.write_text("", encoding="utf-8")
         given = dict({"install_dir": str(self.install_dir), "timeout": 0, "settle": 0}, **options)
         given["_ansible_diff"] = True
-        code, answer = call("aether_service", check_mode, **given)
+        code, answer = call("_aether_service", check_mode, **given)
         assert bool(code) == fails, answer
         answer.pop("_ansible_new_secrets", None)  # for the controller, since ansible-core 2.22
         return answer, asked.read_text(encoding="utf-8").splitlines()

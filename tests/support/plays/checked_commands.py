@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the action aether_inventory_check without a play."""
+"""Runs the action _aether_inventory_check without a play."""
 
 from __future__ import annotations
 
@@ -10,7 +10,9 @@ from types import SimpleNamespace
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
-from ansible_collections.pragmatica.aether.plugins.action.aether_inventory_check import ActionModule
+from ansible_collections.pragmatica.aether.plugins.action._aether_inventory_check import (
+    ActionModule,
+)
 
 
 class HostVars(dict):
@@ -22,7 +24,7 @@ class HostVars(dict):
 def checked(change="restart", check_mode=False, play=None, **variables):
     """The task's result for a cluster of one host. ``play``: further variables of the task."""
     task = SimpleNamespace(
-        action="pragmatica.aether.aether_inventory_check",
+        action="pragmatica.aether._aether_inventory_check",
         args={"hosts": ["n1"], "change": True},
         async_val=0,
         check_mode=check_mode,

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
-from ansible_collections.pragmatica.aether.plugins.action.aether_host_info import ActionModule
+from ansible_collections.pragmatica.aether.plugins.action._aether_host_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 
 

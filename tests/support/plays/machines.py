@@ -114,7 +114,7 @@ class Machines:
         return sorted(machine.id for name, machine in self.machines.items() if self.runs(name))
 
     def options_of(self, command):
-        """Return the playbook, and the options of aether_plan_info that its variables become."""
+        """Return the playbook, and the options of _aether_plan_info that its variables become."""
         given = dict(re.findall(r"-e aether_(\w+)=(\S+)", command))
         options = {name: value == "true" or value for name, value in given.items()}
         if "remove" in options:
@@ -308,7 +308,7 @@ class AprilMachines(Machines, ReadmePlays):
                 self.step(step)
 
     def _service(self, name, state, peers):
-        """As aether_service on the machine that the inventory names."""
+        """As _aether_service on the machine that the inventory names."""
         entry = self.entries[name]
         machine = self.machines[entry.machine]
         assert not machine.is_dead, f"A step reaches the dead host of {name}."

@@ -164,7 +164,7 @@ class Site:
                 raise Killed
 
     def _run(self, module, arguments):
-        """aether_service"""
+        """_aether_service"""
         name = arguments["node_id"]
         self._tick()
         self.touched.append(name)

@@ -240,7 +240,7 @@ class ReadmePlays(April):
         """As aether_roll/tasks/step.yml."""
 
         def on_host(module, arguments):
-            if module != "aether_service" or self.last.is_dry:
+            if module != "_aether_service" or self.last.is_dry:
                 return {"changed": True, "changed_files": []}
             return self._service(step.node, arguments.get("state", "started"), list(step.peers))
 

@@ -22,7 +22,7 @@ ROOT = Path(__file__).resolve().parents[3]
 KEY = "key-of-the-operator-4711"
 # Where the nodes look for JARs in a cluster that release 0.3.2 has formed, and in a later one.
 FORMER_ORDER, NEW_ORDER = '"builtin", "local"', '"local", "builtin"'
-ON_EACH_HOST = {"pragmatica.aether.aether_host_info", "pragmatica.aether.aether_preflight_info"}
+ON_EACH_HOST = {"pragmatica.aether._aether_host_info", "pragmatica.aether._aether_preflight_info"}
 SYSTEMCTL = """#!/bin/sh
 printf '%%s\\n' LoadState=loaded ActiveState=active SubState=running MainPID=%d ExecMainCode=0 \\
   ExecMainStatus=0 Result=success NRestarts=0 InvocationID= ControlGroup= WorkingDirectory=/
@@ -81,10 +81,10 @@ def results(cluster, folder, wanted, collections):
     keep = {"content": content, "dest": str(folder / "results.json"), "mode": "0600"}
     port, management = cluster.ports["n1"]
     own = {
-        "aether_lock": {"path": str(folder / "lock")},
-        "aether_service": {"cluster_port": port, "management_port": management, "settle": 0},
+        "_aether_lock": {"path": str(folder / "lock")},
+        "_aether_service": {"cluster_port": port, "management_port": management, "settle": 0},
         "aether_drain": {"intent_path": str(folder / "drains")},
-        "aether_host_info": {"data_dir": "/var/lib/aether"},  # a service sees nothing in /tmp
+        "_aether_host_info": {"data_dir": "/var/lib/aether"},  # a service sees nothing in /tmp
     }
     play = {
         "hosts": "aether_nodes",

@@ -2,14 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the action aether_inventory_check says before a change, without a play."""
+"""What the action _aether_inventory_check says before a change, without a play."""
 
 from __future__ import annotations
 
 import pytest
 from ansible.errors import AnsibleError
 from ansible.template import trust_as_template
-from ansible_collections.pragmatica.aether.plugins.action import aether_inventory_check
+from ansible_collections.pragmatica.aether.plugins.action import _aether_inventory_check
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
@@ -83,7 +83,7 @@ def test_a_vault_value_that_nothing_uses_may_be_missing():
 
 def test_a_file_that_a_play_could_not_write_after_its_work(tmp_path, monkeypatch):
     given = {"aether_release_file": "%s/out/r.json" % tmp_path}
-    monkeypatch.setattr(aether_inventory_check, "given_by_command", given.get)
+    monkeypatch.setattr(_aether_inventory_check, "given_by_command", given.get)
     assert "the controller has no folder %s/out" % tmp_path in checked(play=given)["msg"]
     (tmp_path / "out").mkdir()
     assert "failed" not in checked(play=given)

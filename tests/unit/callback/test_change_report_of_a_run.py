@@ -46,14 +46,14 @@ def run(folder, *changed):
     """(exit code, output) of a command with a playbook for each result of a restart of n1."""
     actions = folder / "ansible_collections" / "fake" / "fake" / "plugins" / "action"
     actions.mkdir(parents=True)
-    for module in ("aether_plan_info", "aether_node"):
+    for module in ("_aether_plan_info", "aether_node"):
         (actions / (module + ".py")).write_text(ECHO)
     hosts = {"n1": {"ansible_connection": "local", "aether_api_key": SECRET}}
     group = {"hosts": hosts, "vars": {"aether_report_dir": "reports"}}
     (folder / "hosts.json").write_text(json.dumps({"aether_nodes": group}))
     check = {"import_playbook": "pragmatica.aether.check_inventory"}
     play = {"hosts": "aether_nodes", "gather_facts": False, "serial": 1}
-    plan = {"name": "Plan", "fake.fake.aether_plan_info": {"plan": PLAN}, "run_once": True}
+    plan = {"name": "Plan", "fake.fake._aether_plan_info": {"plan": PLAN}, "run_once": True}
     none = {
         "name": "Look at nothing",
         "debug": {"msg": "{{ item }}"},
@@ -137,8 +137,8 @@ def test_check_mode_has_no_report(tmp_path, monkeypatch, check, files):
     callback = module.CallbackModule()
     callback.v2_playbook_on_play_start(events.play())
     wanted = {"folder": str(tmp_path), "cluster": "shop"}
-    callback.v2_runner_on_ok(events.result("aether_inventory_check", report=wanted))
-    callback.v2_runner_on_ok(events.result("aether_plan_info", plan=PLAN))
+    callback.v2_runner_on_ok(events.result("_aether_inventory_check", report=wanted))
+    callback.v2_runner_on_ok(events.result("_aether_plan_info", plan=PLAN))
     assert len(list(tmp_path.iterdir())) == files  # also while hosts are prepared
     callback.v2_playbook_on_stats(None)
     assert len(list(tmp_path.iterdir())) == files

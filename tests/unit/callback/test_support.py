@@ -31,7 +31,7 @@ MACHINE = {"cores": 2, "memory_mb": 2000, "available_mb": 900, "load": 0.1, "dis
 
 
 def examined(node="n1", unit=None, disk=None, **differs):
-    """A host of which nothing is wrong but what is given. ``differs``: of aether_support_info's answer."""
+    """A host of which nothing is wrong but what is given. ``differs``: of _aether_support_info's answer."""
     report = {
         "service": dict(UNIT, **(unit or {})), "silent": False, "findings": [], "lock": "", "files": {}, "clock": None,
         "disks": [dict({"path": "/var/lib/aether", "size_mb": 9000, "free_mb": 5000, "inodes": True}, **(disk or {}))],

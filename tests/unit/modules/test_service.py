@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""aether_service, with a systemctl that only writes down what it is asked for."""
+"""_aether_service, with a systemctl that only writes down what it is asked for."""
 
 from __future__ import annotations
 

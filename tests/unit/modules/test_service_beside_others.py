@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""aether_service leaves alone what others have put on the host: a mask, and their programs."""
+"""_aether_service leaves alone what others have put on the host: a mask, and their programs."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import written_files
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import unit
-from ansible_collections.pragmatica.aether.plugins.modules import aether_service
+from ansible_collections.pragmatica.aether.plugins.modules import _aether_service
 
 OURS = "# Copyright: Contributors to the pragmatica.aether project\n"
 EXPORTER = {"aether_exporter.py": OURS, "exporter/metrics.py": OURS, "aether/__init__.py": ""}
@@ -21,7 +21,7 @@ EXPORTER = {"aether_exporter.py": OURS, "exporter/metrics.py": OURS, "aether/__i
 @pytest.fixture(params=["link", "empty file"])
 def mask(request, machine, monkeypatch):
     """The masked unit of the service aether."""
-    for module in (unit, aether_service):
+    for module in (unit, _aether_service):
         monkeypatch.setattr(module, "UNIT", str(machine.folder / "%s.service"))
     path = machine.folder / "aether.service"
     if request.param == "link":

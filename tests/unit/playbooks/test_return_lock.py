@@ -80,7 +80,7 @@ def signals(monkeypatch):
 
 
 def take_lock(callback):
-    callback.v2_playbook_on_task_start(SimpleNamespace(action="aether_lock"), False)
+    callback.v2_playbook_on_task_start(SimpleNamespace(action="_aether_lock"), False)
 
 
 @pytest.mark.usefixtures("signals")
@@ -143,7 +143,7 @@ def test_only_the_own_lock_is_removed_with_the_password_of_the_command(tmp_path)
     (tmp_path / "hosts.json").write_text(
         json.dumps({"aether_nodes": {"hosts": hosts, "vars": variables}})
     )
-    take = {"pragmatica.aether.aether_lock": {"path": "{{ aether_lock_path }}"}}
+    take = {"pragmatica.aether._aether_lock": {"path": "{{ aether_lock_path }}"}}
     (tmp_path / "play.yml").write_text(
         json.dumps([{"hosts": "all", "gather_facts": False, "tasks": [take]}])
     )

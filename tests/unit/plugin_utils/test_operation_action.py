@@ -103,7 +103,7 @@ def test_a_state_is_saved_and_put_back_either_way(three, through, tmp_path):
         assert (code, answer["changed"], answer["path"]) == (0, changed, path), answer
     assert three.request("DELETE", "n1", "/api/config/my.key")[0] == 200
     three.wait(lambda: not any(known()), "all to have lost it")
-    _code, differs = through("aether_state_info", path=path, **told(three))
+    _code, differs = through("_aether_state_info", path=path, **told(three))
     assert not differs["equal"] and differs["difference"] == ["configuration override my.key: none, not set"]
     code, answer = through("aether_state", timeout=40, stable_for=0.1, **options)
     assert code == 0, answer["msg"]

@@ -208,7 +208,7 @@ class NodeChange:
 
     @finished_first()  # the host would go on, and nobody would know how long
     def on_host(self, **options: Any) -> Data:
-        """Run aether_service on the node's host."""
+        """Run _aether_service on the node's host."""
         arguments = {**self.service, "node_id": self.name, "state": self.state, **options}
         # A node that this run has stopped must start again, whoever has the lock then.
         self.service.pop("lock", None)
@@ -218,7 +218,7 @@ class NodeChange:
             self.session.history.stops(self.name)
         if arguments["state"] is None:  # only its files change
             del arguments["state"]
-        done = self.run_on_host("aether_service", arguments)
+        done = self.run_on_host("_aether_service", arguments)
         if done.get("failed") or done.get("unreachable"):
             text = "%s: %s" % (self.name, str(done.get("msg", "the host does not answer")).strip())
             raise AetherError("not_changed", text, node=self.name)

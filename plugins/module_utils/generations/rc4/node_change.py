@@ -49,13 +49,13 @@ DRAIN_TIMEOUT = 40.0  # the node finishes its requests for up to 30 s
 SLICES_TIMEOUT = 20.0  # for instances that an earlier step has stopped
 
 NEEDS_PLAN = (
-    "A node of Aether 1.0.0-rc4 starts only under a fresh id, which a step of aether_plan_info has."
+    "A node of Aether 1.0.0-rc4 starts only under a fresh id, which only a playbook gives it."
     " The playbook site starts %s if it is down, and rolling_restart with --limit restarts it."
 )
 
 
 class NodeChange:
-    """``seats``: of the last look. ``done``: what aether_service has returned."""
+    """``seats``: of the last look. ``done``: what _aether_service has returned."""
 
     def __init__(self, params: Options, session: Session):
         self.state = params["state"]
@@ -117,14 +117,14 @@ class NodeChange:
 
     @finished_first()  # the host would go on, and nobody would know how long
     def on_host(self, state: str) -> None:
-        """Run aether_service on the node's host."""
+        """Run _aether_service on the node's host."""
         session, release = self.session, self.step.release
         arguments: dict[str, Any] = {"node_id": self.name, **self.params["service"], "state": state}
         if release:  # the plan decides it, not the inventory
             arguments["release"] = release
         if session.history and not session.check_mode:
             session.history.stops(self.name)
-        done = self.run_on_host("aether_service", arguments)
+        done = self.run_on_host("_aether_service", arguments)
         if done.get("failed") or done.get("unreachable"):
             text = "%s: %s" % (self.name, str(done.get("msg", "the host does not answer")).strip())
             raise AetherError("not_changed", text, node=self.name)

@@ -60,7 +60,7 @@ class Found(NamedTuple):
     why_not: str = ""
 
     def as_data(self) -> Data:
-        """The result of aether_adopt_info."""
+        """The result of _aether_adopt_info."""
         facts = self.node.facts() if self.node else self.record or {}
         problems = list(self.node.problems()) if self.node else []
         problems += [problem(self.why_not)] if self.why_not else []

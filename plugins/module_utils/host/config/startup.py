@@ -4,7 +4,7 @@
 
 """Did a node start with the configuration that it was given? What all generations check.
 
-Pure functions. ``start``: what module aether_service returned. ``wanted``, of which a missing or
+Pure functions. ``start``: what module _aether_service returned. ``wanted``, of which a missing or
 empty one is not checked:
 
 * ``node``: its id; ``peers``: ``id:host:port`` of every member; ``cluster_port``

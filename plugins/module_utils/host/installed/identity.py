@@ -15,7 +15,7 @@ from dataclasses import dataclass
 
 from .belonging import names_one_of
 
-CLEAN = "ansible {} -i INVENTORY --become -m pragmatica.aether.aether_uninstall -a {}"
+CLEAN = "ansible {} -i INVENTORY --become -m pragmatica.aether._aether_uninstall -a {}"
 
 
 @dataclass(frozen=True)

@@ -36,7 +36,7 @@ MOVED = "aether_%s changes, and %s stay in %s. Copy what is still needed to %s."
 
 
 def left_behind(given: Mapping[str, Any]) -> Iterator[str]:
-    """Sentences for the plan. ``given``: the options of aether_host_info."""
+    """Sentences for the plan. ``given``: the options of _aether_host_info."""
     unit = UNIT % given["service"]
     if not is_own(unit):
         return

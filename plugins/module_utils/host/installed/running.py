@@ -41,7 +41,7 @@ SECRET_VARIABLES = {"AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"}
 
 
 def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
-    """These results of aether_host_info. ``given``: its options. ``unit``: from systemd."""
+    """These results of _aether_host_info. ``given``: its options. ``unit``: from systemd."""
     service, folder, process = given["service"], given["config_dir"], main_process(unit)
     toml, shared = folder + "/aether.toml", [folder + "/" + name for name in ENVIRONMENT_FILES]
     command, secret = process.command, process.environment.get("AETHER_CLUSTER_SECRET")
@@ -103,7 +103,7 @@ def _has_removed_secrets(in_process: Iterable[str], unit: str, settings: Sequenc
 
 
 def overwritten(files: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Foreign files where these, of aether_service, have a unit or configuration of ours."""
+    """Foreign files where these, of _aether_service, have a unit or configuration of ours."""
     ours = [file["path"] for file in files if text_of(file).startswith(MARK)]
     return [path for path in ours if is_foreign(path)]
 

@@ -184,7 +184,7 @@ def _held(use: Mapping[str, Any]) -> dict[str, str]:
 
 
 def last_start(module: Any, timeout: float, settle: float) -> Data:
-    """What module aether_service returns as ``start``.
+    """What module _aether_service returns as ``start``.
 
     Waits up to ``timeout`` seconds until the node answers on its management port or has ended, and
     ``settle`` seconds after that. The journal comes without the secrets of the node.

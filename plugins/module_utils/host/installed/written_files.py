@@ -138,7 +138,7 @@ def _follow_user(repository: File) -> None:
 
 
 class WrittenFiles:
-    """``module``: with the options of aether_service. ``changed``: the paths that differed."""
+    """``module``: with the options of _aether_service. ``changed``: the paths that differed."""
 
     def __init__(self, module: Any):
         self.module, self.given, self.is_real = module, module.params, not module.check_mode

@@ -55,7 +55,7 @@ def installed(install_dir: str) -> dict[str, Data]:
 
 
 def generation_on(seen: Mapping[str, Any]) -> str:
-    """That of the current release, empty if unknown. ``seen``: of aether_host_info."""
+    """That of the current release, empty if unknown. ``seen``: of _aether_host_info."""
     return str((seen.get("jar_releases") or {}).get("current", {}).get("generation", ""))
 
 

@@ -42,7 +42,7 @@ DEFAULT_PATH = "/run/aether.lock"
 def decide(record: Record, state: str, lock: Mapping[str, Any], boot: str, now: float) -> Record:
     """What the file says after a request. It names the run if that has the lock.
 
-    ``record``: what it says now, empty without a lock. ``lock``: options of aether_lock.
+    ``record``: what it says now, empty without a lock. ``lock``: options of _aether_lock.
     ``boot``: the present one of the host.
     """
     run = lock["run"]
@@ -87,9 +87,9 @@ def alone(path: str) -> Iterator[str]:
 
 
 def change_lock(module: Any, state: str, **lock: Any) -> Data:
-    """Take, renew or return the lock of this host. Returns what aether_lock returns.
+    """Take, renew or return the lock of this host. Returns what _aether_lock returns.
 
-    ``lock``: options of aether_lock. Ends the module if the lock is lost, or the file cannot be
+    ``lock``: options of _aether_lock. Ends the module if the lock is lost, or the file cannot be
     read or written.
     """
     path, now = lock["path"], time.time()

@@ -4,7 +4,7 @@
 
 """A listener on the free ports of a host. The preflight tests from every host whether it answers.
 
-It is a child process of the module aether_preflight_info, and ends by itself.
+It is a child process of the module _aether_preflight_info, and ends by itself.
 """
 
 from __future__ import annotations

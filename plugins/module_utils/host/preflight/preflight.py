@@ -9,8 +9,8 @@ Pure functions. They get one dict ("entry") for each host, from plugin_utils/hos
 * ``host``: inventory name; ``in_play``: False if --limit leaves it out; ``unreachable``: the reason
   if it is unreachable, else "".
 * ``wants``: values of the inventory; ``errors``: sentences about those that are wrong.
-* ``facts``: the result of aether_preflight_info, None if there is none.
-* ``probes``: the tests from this host, of aether_reach_info.
+* ``facts``: the result of _aether_preflight_info, None if there is none.
+* ``probes``: the tests from this host, of _aether_reach_info.
 * ``databases``: ``refused`` and ``short``, sentences of aether_database_info.
 * ``jar``: ``problem`` (why it cannot be used), ``size`` in bytes, and ``release``: which Aether it
   is, as plain data, if it shows that. ``remark``: a problem that stops no growth.

@@ -20,7 +20,7 @@ from ..system.ports import KEEPER
 from .own_filter import ipv4_addresses, is_held_back, not_tested, unlisted_sources
 
 Entry = Mapping[str, Any]
-# (state, name of the port) -> how aether_reach_info tests it. The others are not tested: a running
+# (state, name of the port) -> how _aether_reach_info tests it. The others are not tested: a running
 # node's gossip port answers nobody, and only clients use app-http.
 METHODS = {
     ("free", "cluster"): "listener",
@@ -48,7 +48,7 @@ KEEPER_BLOCKED = (
 
 
 def reach_targets(looks: Mapping[str, Entry]) -> list[dict[str, Any]]:
-    """The ports that every host tests. ``looks``: host -> the result of aether_preflight_info."""
+    """The ports that every host tests. ``looks``: host -> the result of _aether_preflight_info."""
     return [
         {
             **{name: port[name] for name in ("name", "protocol", "port")},

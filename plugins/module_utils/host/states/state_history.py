@@ -20,7 +20,7 @@ MANIFEST = {"number": int, "cluster": str, "format": (int,), "passed_over": ([st
 
 
 def survey(folder: str, cluster: str | None) -> Data:
-    """Return ``saved_states`` of aether_host_info. ``cluster``: None on a host without a keeper."""
+    """Return ``saved_states`` of a HostState. ``cluster``: None on a host without a keeper."""
     paths = sorted(glob(f"{escape(folder)}/*-????????T??????Z-*[0-9]"))
     manifests = [{**read_json(f"{path}/manifest.json"), "path": path} for path in paths]
     states = [m for m in manifests if fits(m, MANIFEST) and cluster in (None, m["cluster"])]

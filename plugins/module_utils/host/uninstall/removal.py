@@ -76,7 +76,7 @@ def remove(module: Any, part: Part) -> None:
 
 
 def purge(module: Any) -> list[str]:
-    """Remove the stopped node or keeper of aether_service. Returns the paths.
+    """Remove the stopped node or keeper of _aether_service. Returns the paths.
 
     Its releases and its user stay for another cluster, and so do saved states.
     """

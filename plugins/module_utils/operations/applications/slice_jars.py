@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which hosts lack the JARs of what the cluster runs? Also module aether_slice_jars, which copies
+"""Which hosts lack the JARs of what the cluster runs? Also module _aether_slice_jars, which copies
 them.
 
 A member that restarts without a JAR loses its instances of that slice (docs/product.md 6).

@@ -4,8 +4,8 @@
 
 """What the plan of ``adopt`` knows of hosts whose nodes were installed by hand.
 
-Such a host has ``adoption``, from aether_adopt_check. Its unit and its folders say nothing reliable
-about its node.
+Such a host has ``adoption``, from _aether_adopt_check. Its unit and its folders say nothing
+reliable about its node.
 """
 
 from __future__ import annotations

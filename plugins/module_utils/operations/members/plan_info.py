@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Module aether_plan_info: plans a change of members, or refuses it. Changes nothing."""
+"""Module _aether_plan_info: plans a change of members, or refuses it. Changes nothing."""
 
 from __future__ import annotations
 

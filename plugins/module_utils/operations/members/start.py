@@ -68,8 +68,8 @@ def verify_start(
 
     Returns whether the node has answered. If not, only its journal was checked.
 
-    ``start``: what aether_service returned. ``wanted``: fields of host/config/startup.py. A missing
-    or empty one is not checked.
+    ``start``: what _aether_service returned. ``wanted``: fields of host/config/startup.py. A
+    missing or empty one is not checked.
     """
     endpoint, dialect = session.endpoint_of(name), session.dialect
     has_keys = wanted.get("keys") or start.get("keys")

@@ -39,7 +39,7 @@ STATES = {"join": "started", "stop": "stopped"}
 
 
 class ScratchCluster:
-    """``nodes``: as aether_scratch takes them. Each start sets their id and their peer list.
+    """``nodes``: as _aether_scratch takes them. Each start sets their id and their peer list.
 
     ``started``: the step with which each has started last. ``ids``: those of all processes so far.
     ``outputs``: what processes wrote until they were stopped. ``state``: for the rows, what the
@@ -114,7 +114,7 @@ class ScratchCluster:
         self.task(node_operation, name=step.node, state=state, step=planned, service={"step": step})
 
     def _on_host(self, _module: str, arguments: Mapping[str, Any]) -> Data:
-        """In the place of aether_service."""
+        """In the place of _aether_service."""
         step, done = arguments["step"], {"changed": True, "changed_files": []}
         self.stop(step.node)
         if arguments["state"] == "stopped":

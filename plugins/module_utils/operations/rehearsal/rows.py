@@ -60,7 +60,7 @@ def expect(is_so: object, otherwise: str) -> None:
 
 
 def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClient) -> Data:
-    """The result of aether_rehearsal. ``client``: that of the cluster's session."""
+    """The result of _aether_rehearsal. ``client``: that of the cluster's session."""
     tried: dict[str, Data] = {}
     exchanges = {}
     for row in rows:

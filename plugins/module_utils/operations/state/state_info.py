@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Module aether_state_info: shows the state of the cluster, and what cannot be restored.
+"""Module _aether_state_info: shows the state of the cluster, and what cannot be restored.
 
 It also shows the difference to a saved state. It works without a majority, too. It changes nothing,
 neither in the cluster nor on disk.

@@ -87,7 +87,7 @@ def capacity_report(
     history: HeapEstimate | None = None,
     command: str = COMMAND,
 ) -> Data:
-    """Build the part of the result that aether_capacity_info and aether_plan_info share."""
+    """Build the part of the result that aether_capacity_info and _aether_plan_info share."""
     slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
     advice = advise(loads, profile or "", look.layout.targets, degraded, sizes, history, slices)
@@ -153,5 +153,5 @@ def _percent(share: float | None) -> str:
 
 
 def machines_of(hosts: Sequence[Host]) -> dict[str, Machine]:
-    """What aether_host_info measured on the hosts, by node id."""
+    """What _aether_host_info measured on the hosts, by node id."""
     return {host.id: Machine(**host.state.machine) for host in hosts if host.state.machine}

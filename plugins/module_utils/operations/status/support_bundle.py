@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Module aether_support_bundle: gathers everything that the members show.
+"""Module _aether_support_bundle: gathers everything that the members show.
 
 It changes nothing, and does not wait.
 """

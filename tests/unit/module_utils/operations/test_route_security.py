@@ -115,7 +115,7 @@ class Shop:
         return httpx.get(url, headers=headers, trust_env=False).status_code
 
     def plan(self, public, change="restart"):
-        """Return the options of aether_plan_info."""
+        """Return the options of _aether_plan_info."""
         hosts = [{**host(self.cluster, n), "is_public": n in public} for n in self.cluster.ids]
         return {"change": change, "hosts": hosts, "allow_overload": True}
 

@@ -102,7 +102,7 @@ def test_the_preflight_gets_what_its_role_registered():
 
 def test_every_host_asks_the_ports_of_all():
     looks = {name: entry(name)["facts"] for name in ("n1", "n2")}
-    sent = run("aether_reach_info", {name: {"aether__look": look} for name, look in looks.items()}, mode="probe")
+    sent = run("_aether_reach_info", {name: {"aether__look": look} for name, look in looks.items()}, mode="probe")
     ports = ("cluster", "gossip", "management")
     asked = [(t["address"], t["name"]) for t in sent["targets"]]
     assert asked == [(address, name) for address in ("10.0.0.1", "10.0.0.2") for name in ports]
@@ -111,7 +111,7 @@ def test_every_host_asks_the_ports_of_all():
 
 def test_a_module_gets_the_options_of_the_node_from_the_inventory():
     own = {"aether_user": "joe", "aether_service_name": "blue", "aether_cluster_port": "8000"}
-    sent = run("aether_host_info", {"n1": own}, service="green", java="")
+    sent = run("_aether_host_info", {"n1": own}, service="green", java="")
     assert sent == {"user": "joe", "service": "green", "java": ""}
 
 

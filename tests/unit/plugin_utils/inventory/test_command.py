@@ -181,7 +181,7 @@ def test_every_play_of_readme_checks_its_command():
     def checks(name):
         text = (ROOT / "playbooks" / name).read_text(encoding="utf-8")
         parts = set(re.findall(r"import_playbook: (\S+)", text)) - {"require_cluster.yml"}
-        return "aether_inventory_check:" in text or any(map(checks, parts))
+        return "_aether_inventory_check:" in text or any(map(checks, parts))
 
     assert [play for play in commands() if not checks(play + ".yml")] == []
 

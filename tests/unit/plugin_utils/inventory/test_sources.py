@@ -143,7 +143,7 @@ def write_probe(project, names):
     plugin = Path(__file__).with_name("settings_probe.py").read_text(encoding="utf-8")
     project.write("book/action_plugins/settings_probe.py", plugin)
     project.write("book/library/settings_probe.py", "")
-    planning = {OURS + "aether_plan_info": {"change": "start", "on_refusal": "report"}}
+    planning = {OURS + "_aether_plan_info": {"change": "start", "on_refusal": "report"}}
     seen = {
         "names": names,
         "path": "%s/{{ ansible_play_name }}.json" % project.folder,

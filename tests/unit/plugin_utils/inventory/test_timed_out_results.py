@@ -22,7 +22,7 @@ PLAYBOOK = """
       register: aether__host
       timeout: 1
       ignore_errors: true
-    - pragmatica.aether.aether_support_bundle: {directory: "{{ playbook_dir }}"}
+    - pragmatica.aether._aether_support_bundle: {directory: "{{ playbook_dir }}"}
       register: bundle
     - debug: {var: bundle.findings}
 """

@@ -36,7 +36,7 @@ class Run:
             for n, h in enumerate(hosts, 1)
         ]
         plan = {"change": change, "steps": steps, "since": "2026-01-01T00:00:00Z"}
-        self.report.end("n1", "Plan", "aether_plan_info", dict(plan=plan, **seen(2, FIVE)))
+        self.report.end("n1", "Plan", "_aether_plan_info", dict(plan=plan, **seen(2, FIVE)))
 
     def step(self, host, seconds=10, **result):
         self.report.begin(host, NODE)

@@ -144,9 +144,9 @@ def test_a_play_names_the_variable_and_a_task_of_the_user_the_option(tmp_path, t
         ("aether_state", "Set aether_state_overwrite=true.", "Set overwrite: true."),
         ("aether_state", "Lost. (aether_state_allow=counts)", "Lost. (allow: counts)"),
         ("aether_deploy", "Name its folder in aether_jars.", "Name its folder in 'jars'."),
-        ("aether_plan_info", "Name it: -e aether_remove=ID.", "Name it: remove: ID."),
-        ("aether_plan_info", "Run remove_node -e aether_remove=n4 -e aether_purge=true.", ""),
-        ("aether_plan_info", "Raise aether_heap.", ""),
+        ("_aether_plan_info", "Name it: -e aether_remove=ID.", "Name it: remove: ID."),
+        ("_aether_plan_info", "Run remove_node -e aether_remove=n4 -e aether_purge=true.", ""),
+        ("_aether_plan_info", "Raise aether_heap.", ""),
     ],
 )
 def test_a_task_of_the_user_gets_no_variable_that_only_a_play_reads(tmp_path, module, text, shown):

@@ -32,7 +32,7 @@ PLAYBOOK = """
   serial: 1
   gather_facts: false
   tasks:
-    - pragmatica.aether.aether_lock: {path: "{{ playbook_dir }}/{{ item }}", seconds: 1}
+    - pragmatica.aether._aether_lock: {path: "{{ playbook_dir }}/{{ item }}", seconds: 1}
       delegate_to: "{{ item }}"
       loop: "{{ groups.all }}"
       when: inventory_hostname == 'n1'

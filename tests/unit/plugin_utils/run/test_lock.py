@@ -116,7 +116,7 @@ def test_what_the_hosts_answered():
 
 def module(path, check=False, **parameters):
     """(exit code, answer)."""
-    return call("aether_lock", check, path=str(path), **parameters)
+    return call("_aether_lock", check, path=str(path), **parameters)
 
 
 def test_the_file_says_who_has_it_and_is_gone_afterwards(tmp_path):

@@ -397,7 +397,7 @@ def test_in_check_mode_the_host_is_asked_once_and_nothing_is_waited_for(three):
     result = run(node, three, state="restarted", **given)
     assert result["changed"] and result["changed_files"] == [FILE]
     assert result["diff"] == [{"before": "a", "after": "b"}]
-    assert result["msg"] == "n2 would be restarted." and asked == [("aether_service", "restarted")]
+    assert result["msg"] == "n2 would be restarted." and asked == [("_aether_service", "restarted")]
     three.kill("n3")
     assert refused(three, state="restarted", **given).kind == "refused" and len(asked) == 1
 

@@ -393,12 +393,12 @@ def targets(ports, host="n2", address="127.0.0.1", method="listener"):
 
 
 def look(ports, **options):
-    return call("aether_preflight_info", cluster_port=ports[0]["port"], management_port=ports[1]["port"], app_http_port=0, service="none", **{"keeper": False, **options})
+    return call("_aether_preflight_info", cluster_port=ports[0]["port"], management_port=ports[1]["port"], app_http_port=0, service="none", **{"keeper": False, **options})
 
 
 def probe(targets, me="n1", **options):
     """The result of each test."""
-    found = call("aether_reach_info", me=me, targets=targets, **options)["probes"]
+    found = call("_aether_reach_info", me=me, targets=targets, **options)["probes"]
     assert [(p["host"], p["name"]) for p in found] == [(t["host"], t["name"]) for t in targets]
     return [p["result"] for p in found]
 
@@ -466,7 +466,7 @@ def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports)
 def test_a_listener_tells_its_own_host_who_was_heard(ports):
     look(ports, listen=20, askers=2)
     probe(with_gossip(ports), "n2")
-    own = call("aether_reach_info", me="n1", targets=targets(ports, "n1"))["probes"]
+    own = call("_aether_reach_info", me="n1", targets=targets(ports, "n1"))["probes"]
     assert own[0]["detail"].split() == ["n2"]
 
 
@@ -519,7 +519,7 @@ def test_what_a_host_offers(tmp_path):
         datagrams.bind(("127.0.0.1", 0))
         tcp, udp = listener.getsockname()[1], datagrams.getsockname()[1]
         facts = call(
-            "aether_preflight_info", cluster_port=udp, management_port=tcp, app_http_port=0, java="no-such-java", install_dir=str(tmp_path / "not" / "there"), data_dir=str(tmp_path),
+            "_aether_preflight_info", cluster_port=udp, management_port=tcp, app_http_port=0, java="no-such-java", install_dir=str(tmp_path / "not" / "there"), data_dir=str(tmp_path),
             service="no-such-service", api="runbook",
         )
     by_name = {p["name"]: p for p in facts["ports"]}

@@ -148,7 +148,7 @@ def test_no_keeper_is_installed_beside_such_a_node(tmp_path, monkeypatch, state,
     monkeypatch.setattr(inspection, "properties", lambda *given: shown)
     folders = dict.fromkeys(("install_dir", "config_dir", "data_dir"), str(tmp_path))
     given = dict(folders, service="none-such", java="/no/java", refuse_foreign=True)
-    ended, answer = call("aether_host_info", **given)
+    ended, answer = call("_aether_host_info", **given)
     assert ended == code and "1.0.0-rc3" in str(answer.get("msg") or answer["jar_releases"])
 
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""aether_plan_info against simulated clusters; ``hosts`` as plugin_utils/hosts/facts.py gives them.
+"""_aether_plan_info against simulated clusters; ``hosts`` as plugin_utils/hosts/facts.py gives them.
 
 What is planned in which situation is tested in test_changes.py and test_restarting.py.
 """

@@ -297,7 +297,7 @@ def test_a_canary_gets_traffic_and_leaves_before_its_rollback(
     tmp_path, monkeypatch, fails_after, story
 ):
     def on_host(module, options):
-        if module != "aether_service":
+        if module != "_aether_service":
             happened.append("touch" if "text" in options["notes"][-1] else "absent")
             return {}
         happened.append(options["state"])
@@ -338,7 +338,7 @@ def restart_while_growing(made):
         if module.endswith("_aether_notes"):
             marks.append(([wanted for _active, wanted, _minimum in counts(made)], len(changes)))
             return {"changed": True}
-        if module == "aether_service":
+        if module == "_aether_service":
             changes.append(arguments)
         return host(module, arguments)
 

@@ -1,0 +1,15 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+DOCUMENTATION:
+  name: _alert_rules
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
+  version_added: 0.4.0
+  short_description: Private - make the alert rules for Prometheus
+  description:
+    - For the role P(pragmatica.aether.aether_monitoring#role).
+  options:
+    _input:
+      description: The options of the role, with their full names.
+      type: dict
+      required: true

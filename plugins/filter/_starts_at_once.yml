@@ -1,0 +1,15 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+DOCUMENTATION:
+  name: _starts_at_once
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
+  version_added: 0.5.0
+  short_description: Private - how many nodes start at the same time when the newest plan forms a cluster
+  description:
+    - All of them from 1.0.0-rc4 on. Nodes of earlier Aether versions find each other only one after the other.
+  options:
+    _input:
+      description: The variable C(hostvars).
+      type: dict
+      required: true
