@@ -17,6 +17,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..module_utils.basics.ssh_errors import ssh_error
 from ..module_utils.host.config.sections import Database
 from ..module_utils.host.preflight.reachability import reach_targets
 from ..plugin_utils.ansible_compat.connections import LOCAL, use_pipelining
@@ -45,8 +46,8 @@ class ActionModule(ActionBase):
         except AnsibleError as error:
             result = {"failed": True, "msg": error.message}
         if result.get("failed") and not (result.get("foreign") or result.get("failure")):
-            why = shorten(str(result.get("module_stderr") or result.get("msg")), REASON)
-            return {"changed": False, "not_seen": why.rstrip(".")}
+            why = ssh_error(str(result.get("module_stderr") or result.get("msg")))
+            return {"changed": False, "not_seen": shorten(why, REASON)}
         if self._connection.transport in LOCAL and not (result["peers"] or result["foreign"]):
             return {"changed": False, "not_seen": "the connection is local"}
         return result

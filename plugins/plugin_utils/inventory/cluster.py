@@ -16,6 +16,7 @@ from functools import cache, partial
 from itertools import product
 from typing import Any
 
+from ansible import context
 from ansible.errors import AnsibleError
 
 from ...module_utils.api.connection import CONNECTION_SPEC
@@ -27,6 +28,7 @@ from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group, own_group
 from .default_key import default_key
 from .own_facts import without_own_facts
+from .run_options import access_options
 from .variables import HostVariables, Variables, of_nodes, options, value_of, wrong_variables
 
 Member = Data
@@ -155,6 +157,7 @@ class Inventory:
         words = ["ansible-playbook"]
         for source in self.variable("ansible_inventory_sources") or ():
             words += ["-i", os.path.relpath(source)]
+        words += access_options(context.CLIARGS)
         if self.group != GROUP:
             words += ["-e", "aether_group=" + self.group]
         return shlex.join(words)

@@ -14,7 +14,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils.basics.errors import with_code
-from ...module_utils.host.preflight.preflight import HOST_KEY, NO_HOST_KEY
+from ...module_utils.basics.ssh_errors import NO_HOST_KEY, without_warnings
+from ...module_utils.host.preflight.preflight import HOST_KEY
 
 LONGEST = 8  # lines of a program's output, the last ones
 # Signs of a failed item. Callbacks of ansible-core 2.21 do not get "failed".
@@ -77,7 +78,8 @@ def reason(result: Mapping[str, Any]) -> list[str]:
 def _lines(text: Any) -> list[str]:
     """``text``: may be a list, as fail_msg."""
     texts = text if isinstance(text, (list, tuple)) else [text or ""]
-    lines = (_NOISE.sub("", line).rstrip() for t in texts for line in str(t).splitlines())
+    output = without_warnings("\n".join(map(str, texts)))
+    lines = (_NOISE.sub("", line).rstrip() for line in output.splitlines())
     return [line for line in lines if line]
 
 

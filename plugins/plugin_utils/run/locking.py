@@ -18,6 +18,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.ssh_errors import is_rejected, ssh_error
 from ...module_utils.cluster.quorum import majority
 from ...module_utils.host.notes.locking import DEFAULT_PATH
 from ..ansible_compat.remote_host import RemoteHost
@@ -85,17 +86,20 @@ def lock_verdict(
     inspected: bool = False,
 ) -> Data:
     """See plugins/filter/_lock_verdict.yml."""
-    if inspected:
-        results = {
-            host: HostResults.of(hostvars, host).inspection.get("lock", {}) for host in play_hosts
-        }
-    else:
-        results = {host: HostResults.of(hostvars, host).lock_answer for host in play_hosts}
+    results = {}
+    for host in play_hosts:
+        known = HostResults.of(hostvars, host)
+        of_inspection = known.inspection.get("lock") or known.inspection
+        results[host] = of_inspection if inspected else known.lock_answer
     answers = {}
+    errors = {}
     for host, result in [("", first or {}), *results.items(), ("", others or {})]:
         for answer in result.get("results", [dict(result, item=host or play_hosts[0])]):
+            asked = str(answer.get(answer.get("ansible_loop_var", "item")))
             if "held" in answer:  # else it could not be asked, or the first host has refused
-                answers[str(answer[answer.get("ansible_loop_var", "item")])] = answer
+                answers[asked] = answer
+            elif answer.get("unreachable") and answer.get("msg"):
+                errors[asked] = ssh_error(str(answer["msg"]))
     living = [host for host in hosts if not dead or _node_id(hostvars, host) not in dead]
     # "none" for a host that was unreachable.
     boots = {host: answers.get(host, {}).get("boot", "none") for host in living}
@@ -116,13 +120,28 @@ def lock_verdict(
             return {**found, "msg": refusal}
     counts = len(answers), len(living)
     if len(answers) < majority(len(living)):
-        text = (
-            "Only %d of the %d hosts of aether_nodes could be asked for the lock, no majority."
-            " Nothing was touched. Bring the others back. If they are gone for good, %s."
-        )
-        advice = "run status, which prints the command that recovers the cluster"
+        recovery = "run status, which prints the command that recovers the cluster"
         if any("uninstall" in answer["holder"].get("doing", "") for answer in answers.values()):
             silent = [_node_id(hostvars, host) for host in hosts if host not in answers]
-            advice = f"add -e aether_confirm_dead={','.join(silent)}"
-        return {**found, "msg": with_code(text % (*counts, advice), "lock_majority")}
+            recovery = f"add -e aether_confirm_dead={','.join(silent)}"
+        return {**found, "msg": _without_majority(*counts, errors, recovery)}
     return {**found, "inside": True, "msg": "The lock is held on %d of %d hosts." % counts}
+
+
+def _without_majority(asked: int, hosts: int, errors: Mapping[str, str], recovery: str) -> str:
+    """Write the refusal. A host that rejects the login is not lost, so it needs no recovery."""
+    sentences = [
+        f"Only {asked} of the {hosts} hosts of aether_nodes could be asked for the lock, no"
+        " majority. Nothing was touched."
+    ]
+    rejecting = [host for host, error in errors.items() if is_rejected(error)]
+    for host in (rejecting or list(errors))[:1]:
+        sentences.append(f"For {host}, ssh says: {errors[host]}.")
+    if rejecting:
+        sentences.append(
+            f"Repair the login to {', '.join(rejecting)}: check the user (-u), the key"
+            " (--private-key) and the known host keys."
+        )
+    else:
+        sentences.append(f"Bring the others back. If they are gone for good, {recovery}.")
+    return with_code(" ".join(sentences), "lock_majority")

@@ -28,6 +28,7 @@ from dataclasses import replace
 from ...basics.errors import with_code
 from ...basics.findings import ERROR, NOTE, WARNING, Finding
 from ...basics.release import Release, refusal
+from ...basics.ssh_errors import NO_HOST_KEY, ssh_error
 from ...cluster.refusals import MOST, SMALLEST
 from ...cluster.sizing import (
     MEMORY_SHARE,
@@ -45,7 +46,6 @@ from .listening import LISTENER
 from .reachability import Entry, reach_findings
 
 LEVELS = (ERROR, WARNING, NOTE)
-NO_HOST_KEY = "Host key verification failed"
 HOST_KEY = (
     "The controller does not know the ssh key of this host, or knows another one. Sign in once with"
     " ssh, and confirm the key."
@@ -209,13 +209,12 @@ def _of_host(entry: Entry, members: int, is_member: bool) -> Iterator[Finding]:
         text = "--limit leaves this host out, so it was not checked."
         yield Finding("left_out", text, level=NOTE)
     elif not facts:
-        # The message of ssh comes last.
-        why = (entry["unreachable"] or "no answer").strip().splitlines()[-1].rpartition("ssh: ")[2]
+        why = ssh_error(entry["unreachable"] or "")
         fix = OF_MEMBER.format(id=wants["id"]) if is_member else OF_NEW_HOST
         if NO_HOST_KEY in why:
             fix = HOST_KEY
         text = "The host is unreachable (%s), so it was not checked. %s"
-        yield Finding("unreachable", text % (why.strip(" ."), fix))
+        yield Finding("unreachable", text % (why, fix))
     if not facts:
         return
     if not (wants["jar"] or wants["jar_url"] or facts["releases"]):

@@ -57,6 +57,10 @@ def test_an_inspection_counts_instead_of_the_answers_of_an_earlier_play():
     refusal = after({"lock": held}, {"unreachable": True})["msg"]
     assert "[lock_majority]" in refusal
     assert "If they are gone for good, run status" in refusal
+    denied = {"unreachable": True, "msg": "via ssh: ann@b: Permission denied (publickey)."}
+    refusal = after({"lock": held}, denied, outside=denied)["msg"]
+    assert "ssh says: ann@b: Permission denied (publickey). Repair the login to b, c" in refusal
+    assert "gone for good" not in refusal
     assert "[locked]" in after({"lock": held}, {"lock": refused}, outside=held)["msg"]
     assert "[locked]" in after({"lock": held}, {"lock": held}, outside=refused)["msg"]
 
