@@ -94,6 +94,10 @@ options:
     description: For O(change=full_restart), the phase of an interrupted one, as M(pragmatica.aether._aether_state_info) returns it.
     type: str
     default: ""
+  command:
+    description: The beginning of the commands that messages advise. It comes from the inventory.
+    type: str
+    default: ansible-playbook
   state_dir:
     description:
       - A directory with saved states on the controller. Other changes are refused if the first version of this collection has left the state of an

@@ -69,13 +69,25 @@ def in_words(findings: Iterable[Finding]) -> str:
 
 def explain(findings: Iterable[Finding]) -> str:
     """One text, with the code of each cause and the option that overrides it."""
-    texts = []
+    return " ".join(with_code(_with_option(one), one.code) for one in by_cause(findings))
+
+
+def as_lines(findings: Iterable[Finding]) -> list[str]:
+    """A list item for each cause. Nothing else stands on the line of a command."""
+    lines = []
     for finding in by_cause(findings):
-        text, option = finding.sentence, finding.option or ""
-        texts.append(
-            with_code(text if option in text else "%s (%s)" % (text, option), finding.code)
-        )
-    return " ".join(texts)
+        if finding.commands:
+            lines.append(f"- {_with_option(finding)}")
+            lines += [f"    {command}" for command in finding.commands]
+            lines.append(f"  [{finding.code}]")
+        else:
+            lines.append(f"- {explain([finding])}")
+    return lines
+
+
+def _with_option(finding: Finding) -> str:
+    option = finding.option or ""
+    return finding.sentence if option in finding.sentence else f"{finding.sentence} ({option})"
 
 
 def _case(sentence: str, nodes: Collection[str]) -> _Case:

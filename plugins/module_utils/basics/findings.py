@@ -21,6 +21,7 @@ class Finding:
     ``node``: the member or host that it is about, None if it is about all. ``peer``: the other one.
     ``level``: how serious it is. ``blocks``: see symptoms.py.
     ``evidence``: the line of a journal that shows it, or another fact.
+    ``commands``: those that end it. They are printed after the sentence, each on its own line.
     """
 
     code: str
@@ -31,6 +32,7 @@ class Finding:
     blocks: tuple[str, ...] = ()
     peer: str = ""
     evidence: str = ""
+    commands: tuple[str, ...] = ()
 
     def as_data(self, *fields: str) -> dict[str, Any]:
         """These fields; by default those of a refusal."""

@@ -15,7 +15,7 @@ from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
 from ..api.client import WRITE_TRIES, Answer, EndpointTrouble, ReceiverVanished, Write
-from ..basics.causes import explain
+from ..basics.causes import as_lines, explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
 from ..cluster.look import Look
@@ -49,7 +49,10 @@ class WriteFailed(AetherError):
 def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
     """One error with all refusals, before anything is sent."""
     refusals = causes_first(refusals)
-    text = "%s %s" % (REFUSED, explain(refusals))
+    if len(refusals) == 1 and not refusals[0].commands:
+        text = f"{REFUSED} {explain(refusals)}"
+    else:
+        text = "\n".join([REFUSED, *as_lines(refusals)])
     return AetherError("refused", text, refusals=[r.as_data() for r in refusals], **data)
 
 

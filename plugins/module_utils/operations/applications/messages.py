@@ -13,7 +13,6 @@ import re
 from collections import Counter
 from collections.abc import Collection, Sequence
 
-from ...basics.causes import by_cause, explain
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base
@@ -26,14 +25,11 @@ OFTEN = 3  # from so many times on, a group is said once
 
 
 def refused(refusals: Sequence[Finding]) -> AetherError:
-    """One error with a line for each reason."""
-    lines = ["- " + explain([finding]) for finding in by_cause(causes_first(refusals))]
+    """One error with all refusals, which names the group of their slices once."""
     error = via_leader.refused(refusals)
     if len(causes_first(refusals)) == 1:
         return error
-    return AetherError(
-        error.kind, "\n".join([via_leader.REFUSED, *group_once(lines)]), **error.data
-    )
+    return AetherError(error.kind, "\n".join(group_once([error.message])), **error.data)
 
 
 def listed(head: str, reasons: Sequence[str]) -> str:

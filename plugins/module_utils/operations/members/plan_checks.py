@@ -12,6 +12,7 @@ from ...api.client import EndpointTrouble
 from ...api.deadlines import leave
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
+from ...cluster.capacity import SCALE_SLICE
 from ...cluster.host import Host
 from ...cluster.load import Load, overload
 from ...cluster.look import Look
@@ -19,6 +20,7 @@ from ...cluster.migrations import still_migrating
 from ...cluster.model import View
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
+from ...cluster.report import short
 from ...cluster.symptoms import wrong_identity
 from ...host.installed.belonging import names_one_of
 from ...saving import restart_journal, saved
@@ -163,10 +165,12 @@ def interrupted(
     return found(interrupted="full_restart" if is_known_here else "")
 
 
-def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:
+def too_busy(
+    look: Look, plan: Plan, want: Want, loads: Sequence[Load], command: str
+) -> list[Finding]:
     """The members that are left would have too much to do, or too few places for slices."""
     busy = overloaded_by(plan, want, loads)
-    return without_place(look, _leaving(plan, want)) + ([busy] if busy else [])
+    return without_place(look, _leaving(plan, want), command) + ([busy] if busy else [])
 
 
 def overloaded_by(plan: Plan, want: Want, loads: Sequence[Load]) -> Finding | None:
@@ -179,16 +183,23 @@ def _leaving(plan: Plan, want: Want) -> list[str]:
     return [s.node for s in plan.steps if s.action == "stop" and s.node in want.remove]
 
 
-def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:
-    """Slices that want more instances than members are left: each runs one at most."""
+def without_place(look: Look, leaving: Sequence[str], command: str) -> list[Finding]:
+    """Refuse slices that want more instances than members are left: each runs one at most.
+
+    ``command``: the words before the name of a playbook.
+    """
     seen = look.layout
     left = len(seen.on_duty - set(leaving))
+    crowded = {name: n for name, n in sorted(seen.targets.items()) if left < n <= len(seen.on_duty)}
+    if not crowded:
+        return []
+    slices = ", ".join(f"{short(artifact)} ({count})" for artifact, count in crowded.items())
     sentence = (
-        "%s has %d instances, and %d members would be left, which run one each. Scale it first:"
-        " scale_slices -e aether_artifact=%s -e aether_instances=%d, or let it follow the members"
-        " with aether_slice_instances. To remove them all the same:"
-        " -e aether_allow_overload=true. The playbook then ends with an error about these"
-        " instances."
+        f"{left} members would be left, which are too few for the instances of {slices}. To remove"
+        " the members all the same, add -e aether_allow_overload=true: the playbook then ends with"
+        " an error about these instances. Otherwise let the counts follow the members with"
+        " aether_slice_instances, or scale down first:"
     )
-    crowded = sorted((a, n) for a, n in seen.targets.items() if left < n <= len(seen.on_duty))
-    return [Finding("no_place", sentence % (a, n, left, a, left)) for a, n in crowded]
+    plays = [SCALE_SLICE.format(artifact, left) for artifact in crowded]
+    commands = tuple(f"{command} pragmatica.aether.{play}" for play in plays)
+    return [Finding("no_place", sentence, commands=commands)]

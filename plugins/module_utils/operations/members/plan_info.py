@@ -82,6 +82,7 @@ ARGUMENT_SPEC: Data = {
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
     **options(repeated_replacements=False, new_node_first=False, differing=[], order=[]),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
+    **options(command="ansible-playbook"),
     **options("path", state_dir=""),
 }
 
@@ -164,7 +165,7 @@ def run(params: Options, session: Session) -> Data:
                 loads = measure_again(session, look, loads)
             more["capacity"] = capacity_report(look, loads, params["profile"])
             if may_refuse:
-                refusals += too_busy(scaled, order, want, loads)
+                refusals += too_busy(scaled, order, want, loads, params["command"])
 
     remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]
     remaining += rollback_notes(want.change, hosts) if steps else []

@@ -20,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node, plan_info, quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import arrival, hosts as on_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.via_leader import refused
 from support.clusters.fakes import host, parameters, run
 from simnode.testing import SimCluster
 from support.hosts.node_hosts import SHOP, Host
@@ -187,8 +188,19 @@ def test_slices_need_a_member_for_each_instance(instances, refusals):
     """With more instances than members before, nothing gets worse."""
     cart = "org.example:cart:1.0.0"
     seen = Layout("n1", frozenset(FIVE), {}, {}, {cart: instances}, {})
-    found = plan_checks.without_place(SimpleNamespace(layout=seen), ["n4", "n5"])
+    found = plan_checks.without_place(SimpleNamespace(layout=seen), ["n4", "n5"], "ansible-playbook")
     assert [refusal.code for refusal in found] == refusals
+
+
+def test_slices_without_a_place_are_one_finding_with_a_command_for_each():
+    slices = [f"org.example:{name}:1.0.0" for name in ("billing", "mail", "orders", "work")]
+    seen = Layout("n1", frozenset(FIVE), {}, {}, dict.fromkeys(slices, 4), {})
+    found = plan_checks.without_place(SimpleNamespace(layout=seen), ["n4", "n5"], "ansible-playbook -i a.yml")
+    _head, item, *commands, code = refused(found).message.split("\n")
+    assert all(name in item for name in ("billing", "mail", "orders", "work"))
+    scale = "    ansible-playbook -i a.yml pragmatica.aether.scale_slices -e aether_artifact=%s -e aether_instances=3"
+    assert commands == [scale % artifact for artifact in slices]
+    assert code == "  [no_place]"
 
 
 def test_an_upgrade_restarts_those_with_another_release(three):
