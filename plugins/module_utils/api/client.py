@@ -426,7 +426,7 @@ class Client:
             text = "%s closed the connection during %s (%s)." % (url, path, said)
             return EndpointTrouble("down", text, may_pass=True)
         self._down.add(url)
-        text = "no connection to %s (%s); is the node running?" % (url, said)
+        text = f"no connection to {url} ({said})."
         # Where the port is closed, another try does not help.
         return NoConnection("down", text, may_pass="refused" not in said.lower())
 

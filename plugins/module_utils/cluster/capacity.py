@@ -37,6 +37,7 @@ LEVELS = (OK, WARNING, CRITICAL)
 OUT, IN, HOLD, UP = "scale_out", "scale_in", "hold", "size_up"
 SCALE_SLICE = "scale_slices -e aether_artifact={} -e aether_instances={}"
 ADD_NODE = "add_node"
+REMOVE_NODE = "remove_node -e aether_remove={}"
 REASONS = (
     Finding("cpu_high", "The nodes use more than 70 % of their processors on average."),
     Finding("heap_high", "The nodes use more than 80 % of their heaps on average."),
@@ -127,7 +128,8 @@ def advise(
     elif holds["heap_high"] and more <= now:
         decision = larger_heap
     elif can_shrink:
-        decision = Decision(IN, fewer, f"Scale in, from {now} to {fewer} nodes, one at a time.")
+        removal = REMOVE_NODE.format(",".join(load.node for load in loads[fewer:]))
+        decision = Decision(IN, fewer, f"Scale in, from {now} to {fewer} nodes.", plays=[removal])
     elif measured and more > now:
         decision = _add_nodes(busy, now, more)
     elif measured and (is_largest or has_small_hosts):

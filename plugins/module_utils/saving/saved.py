@@ -23,7 +23,7 @@ import os
 import shutil
 import zipfile
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -149,6 +149,7 @@ def read(path: str, is_new: bool = False) -> Saved:
 
     Raises AetherError: ``incomplete`` if a file is missing or changed, ``newer_release``.
     """
+    _refuse_folder_of_states(path)
     try:
         about = _load(path, MANIFEST, MANIFEST_FORM)
         for name in about["files"]:
@@ -161,6 +162,18 @@ def read(path: str, is_new: bool = False) -> Saved:
         raise _incomplete(path, error) from None
     version = Version(about.get("number") or 0, about["at"], about.get("digest") or "")
     return Saved(version, state, tuple(about["left_out"]), path)
+
+
+def _refuse_folder_of_states(path: str) -> None:
+    if os.path.exists(Path(path, MANIFEST)):
+        return
+    with suppress(OSError):  # ``read`` names a folder that cannot be entered
+        if states := [entry["path"] for entry in listing(path) if entry["complete"]]:
+            text = (
+                f"'{path}' is a folder of saved states, and nothing was restored from it. Name one"
+                f" of them. The newest is '{states[0]}'."
+            )
+            raise AetherError("incomplete", text, path=path)
 
 
 def newer_format(on_host: Mapping[str, Any]) -> str:

@@ -91,6 +91,15 @@ ARGUMENT_SPEC: Data = {
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
 PASSING |= {"in_between", "replacing", "hung"}
 PATIENCE = 30.0
+NEW_RESTART = (
+    "If this run ends early, continue with -e aether_since={0}. That leaves out the members that"
+    " are done."
+)
+RESUMED_RESTART = (
+    "This restart began at {0}, and members that were done since then are left out. If this run"
+    " ends early, continue with -e aether_since={0}. To restart every member again, give the"
+    " present time there."
+)
 
 
 class Ordered(NamedTuple):
@@ -183,7 +192,7 @@ def run(params: Options, session: Session) -> Data:
         anew=order.anew,
     )
     data = {
-        **_as_data(session, want, plan, scaled, hosts, began or utc(), loads),
+        **_as_data(session, want, plan, scaled, hosts, began, loads),
         "generation": generation.name,
         "remaining": remaining,
         "previous_release": previous_release(want.change, hosts, steps),
@@ -206,7 +215,7 @@ def _stays_stopped(session: Session, want: Want, hosts: Sequence[Host]) -> Data:
     if want.change != "start":
         raise refused([Finding("standby", sentence)])
     look = session.look()
-    data = _as_data(session, want, Plan(want.change, story=(sentence,)), look, hosts, utc())
+    data = _as_data(session, want, Plan(want.change, story=(sentence,)), look, hosts, "")
     data.update(generation="", remaining=[], copies_jars=False, moved=[], previous_release="")
     data.update(slice_instances=None, counts_first={}, counts_last={})
     return common_result(session, look, plan=data, slices={}, msg=sentence)
@@ -301,7 +310,8 @@ def _as_data(
     began: str,
     loads: Sequence[Load] = (),
 ) -> Data:
-    """The plan as roles and filters read it."""
+    """The plan as roles and filters read it. ``began``: empty unless a restart is resumed."""
+    since = began or utc()
     old_stops = [its_stop(look, want.replace, plan.steps)] if want.to_fence and plan.steps else []
     summary = plan.summary() + [stop.reason for stop in old_stops]
     summary += effect_on_clients(session, plan, hosts, old_stops, moves_while_growing(look, want))
@@ -311,12 +321,10 @@ def _as_data(
         cpus = [load.cpu for load in loads if load.cpu is not None]
         summary += worst_moment(plan, active_counts(look), hosts, cpus)
     if plan.steps and want.change == "restart" and not want.differing:
-        text = (
-            "This restart began at %s, and members that were done since then are left out. If"
-            " this run ends early, continue with -e aether_since=%s. To restart every member again,"
-            " give the present time there."
-        )
-        summary.append(text % (began, began))
+        summary.append((RESUMED_RESTART if began else NEW_RESTART).format(since))
+    if want.change == "add" and plan.done:
+        names = ", ".join(host.host or host.id for host in hosts if not host.retired)
+        summary.append(f"The cluster's group in the inventory has no new host. It has {names}.")
     forms = want.change != "full_restart" and not plan.anew
     changed = {*want.remove, *(step.node for step in plan.steps)}
     down = [i for i in look.ids if not look.members[i].answers]
@@ -339,7 +347,7 @@ def _as_data(
         "refusals": [r.as_data() for r in plan.refusals],
         "notes": list(plan.notes),
         "summary": summary,
-        "since": began,
+        "since": since,
         "save": plan.save,
         "anew": plan.anew,
         "done": plan.done,

@@ -47,6 +47,8 @@ def member_refusals(
     refusals: Sequence[Finding],
 ) -> list[Finding]:
     """Return ``refusals``, with a node that is not where the inventory says in their place."""
+    if mistaken := hosts_for_ids(look, want, hosts):
+        return mistaken
     at_former_addresses = ask_former_addresses(session, hosts)
     stopping = [view for view in at_former_addresses if want.to_fence and view.id == want.replace]
     twice = running_twice(look, [view for view in at_former_addresses if view not in stopping])
@@ -59,6 +61,30 @@ def member_refusals(
         effects = OF_OLD_NODES
     others = [refusal for refusal in refusals if refusal.code not in effects]
     return [*causes, *_with_advice(session, look, want, hosts, others), *twice]
+
+
+def hosts_for_ids(look: Look, want: Want, hosts: Sequence[Host]) -> list[Finding]:
+    """Refuse options that name a member by its host. A new host may be named like an old id."""
+    listed = {peer.partition(":")[0] for host in hosts for peer in host.state.peers}
+    known_ids = {*look.ids, *look.absent, *listed, *(host.installed_id for host in hosts)}
+    id_of = {host.host: host.id for host in hosts if host.host and host.host not in known_ids}
+    if not (listed or look.answering):  # the old ids are unknown
+        return []
+    options = {
+        "aether_remove": want.remove,
+        "aether_replace": [want.replace],
+        "aether_confirm_dead": [node for node in want.gone if node not in want.remove],
+    }
+    refusals = []
+    for variable, names in options.items():
+        if mistaken := [name for name in names if name in id_of]:
+            ids = ",".join(id_of.get(name, name) for name in names)
+            sentence = (
+                f"{variable} takes node ids, and the inventory has other ids for"
+                f" {', '.join(mistaken)}. Write -e {variable}={ids}."
+            )
+            refusals.append(Finding("no_member", sentence))
+    return refusals
 
 
 def _takes_over_a_member(look: Look, hosts: Sequence[Host]) -> bool:

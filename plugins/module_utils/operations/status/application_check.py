@@ -91,8 +91,8 @@ def check_application(session: Session, params: Options) -> ApplicationCheck:
             working.append(member)
         elif answer.is_conclusive:
             failing[member] = answer.problem
-        else:  # the node runs: it has just told its port
-            not_checked[member] = answer.problem.removesuffix("; is the node running?")
+        else:
+            not_checked[member] = answer.problem
     return ApplicationCheck(without_query(path), sorted(working), failing, not_checked)
 
 

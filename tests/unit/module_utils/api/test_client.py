@@ -116,7 +116,7 @@ def test_a_port_where_nobody_listens_is_not_tried_again():
     script = Script(httpx.ConnectError("[Errno 111] Connection refused"))
     with pytest.raises(EndpointTrouble) as caught:
         script.client().read(N1[0], "/x")
-    assert script.pauses == [] and caught.value.trouble.kind == "down" and "is the node running?" in caught.value.trouble.text
+    assert script.pauses == [] and caught.value.trouble.kind == "down" and "no connection to" in caught.value.trouble.text
 
 
 def test_a_member_that_hangs_is_not_asked_again():

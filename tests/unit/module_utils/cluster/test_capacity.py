@@ -574,3 +574,7 @@ def test_growing_is_never_refused_for_its_load_and_new_nodes_are_not_missed():
         assert [m["node"] for m in result["capacity"]["members"]] == ["n1", "n2", "n3"] and result[
             "capacity"
         ]["advice"]["nodes"] == 5
+
+
+def test_a_smaller_cluster_is_advised_as_one_removal_that_keeps_the_size_odd():
+    assert advise(same(5, cpu=0.05)).plays == ["remove_node -e aether_remove=n4,n5"]

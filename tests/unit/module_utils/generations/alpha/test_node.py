@@ -82,7 +82,7 @@ def test_present_tells_that_only_a_restart_helps(three):
 def test_present_names_a_node_that_does_not_run(three):
     three.stop("n2")
     error = refused(three, name="n2", timeout=1)
-    assert error.kind == "not_present" and "is the node running?" in error.message
+    assert error.kind == "not_present" and "no connection to" in error.message
     assert "'n9' is not a member" in refused(three, name="n9").message
 
 

@@ -42,7 +42,7 @@ def three():
 
 
 def done(plan):
-    return plan["summary"] == ["Nothing needs to change."] and plan["steps"] == plan["refusals"] == []
+    return plan["summary"][0] == "Nothing needs to change." and plan["steps"] == plan["refusals"] == []
 
 
 def codes(plan):
@@ -234,7 +234,28 @@ def test_an_interrupted_restart_goes_on_with_those_that_ran_before_it():
         assert "This restart began at %s, and" % at in plan["summary"][-1]
         for name in ("n1", "n3"):
             made.nodes[name].started += 1000
-        assert len(planned(made, "restart", hosts=hosts)["steps"]) == 3  # it had ended
+        plan = planned(made, "restart", hosts=hosts)  # it had ended
+        assert len(plan["steps"]) == 3
+        assert plan["summary"][-1].startswith("If this run ends early, continue with -e aether_since=")
+
+
+def test_an_addition_without_a_new_host_names_the_hosts(three):
+    hosts = [dict(host(three, node), host=f"web-{node}") for node in THREE]
+    assert planned(three, "add", hosts=hosts)["summary"][-1].endswith("no new host. It has web-n1, web-n2, web-n3.")
+
+
+@pytest.mark.parametrize(
+    ("change", "options", "advice"),
+    [
+        ("remove", {"remove": ["web-n3", "n2"]}, ["-e aether_remove=n3,n2."]),
+        ("replace", {"replace": "web-n3", "confirmed_dead": ["web-n3"]}, ["-e aether_replace=n3.", "-e aether_confirm_dead=n3."]),
+        ("full_restart", {"confirmed_dead": ["web-n3"]}, ["-e aether_confirm_dead=n3."]),
+    ],
+)
+def test_the_name_of_a_host_is_refused_with_its_node_id(three, change, options, advice):
+    hosts = [dict(host(three, node), host=f"web-{node}") for node in THREE]
+    refusals = planned(three, change, hosts=hosts, on_refusal="report", **options)["refusals"]
+    assert [refusal["sentence"].rpartition("Write ")[2] for refusal in refusals] == advice
 
 
 def test_a_full_restart_starts_the_staying_members_one_after_the_other(three):

@@ -33,7 +33,7 @@ def of(everyone, **differs):
 # (what it is about, what is asked, what stands behind each endpoint, [(code, node, sentence)])
 FAILING = [
     ("a member is down", {"require": "complete"}, of(THREE, n3=REFUSED), [
-        ("down", "n3", "n3: no connection to http://n3:8080 ([Errno 111] Connection refused); is the node running?")]),
+        ("down", "n3", "n3: no connection to http://n3:8080 ([Errno 111] Connection refused).")]),
     ("a member has no endpoint", {"require": "complete", "members": THREE}, {n: member(n, THREE) for n in ("n1", "n2")}, [
         ("down", "n3", "n3: no endpoint answers.")]),
     ("a member hangs", {"require": "complete"}, of(THREE, n3=httpx.ReadTimeout("slow")), [
@@ -46,7 +46,7 @@ FAILING = [
     ("two leaders", {}, of(FIVE, n4={"leader": "n4"}, n5={"leader": "n4"}), [
         ("two_leaders", None, "The members do not agree on one leader: n1 names n1, n2 names n1, n3 names n1, n4 names n4, n5 names n4.")]),
     ("the leader is dead", {}, of(THREE, n1=REFUSED), [
-        ("down", "n1", "n1: no connection to http://n1:8080 ([Errno 111] Connection refused); is the node running?"),
+        ("down", "n1", "n1: no connection to http://n1:8080 ([Errno 111] Connection refused)."),
         ("dead_leader", "n2", "n2 follows n1, which does not answer."),
         ("dead_leader", "n3", "n3 follows n1, which does not answer."),
         ("lost_majority", None, "Healthy members: 0, 2 needed. Unhealthy: n1, n2, n3. " + LOST)]),
