@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+import re
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -19,6 +20,11 @@ from ..run_state import PRIVATE
 
 # Members may share one, behind a gateway. It would lead to another host.
 ADDRESSES = ("ansible_host", "ansible_ssh_host")
+SPELLINGS = {
+    r"^ansible_(ssh|paramiko)_": "ansible_",
+    r"^ansible_(sudo|su|doas)_": "ansible_become_",
+    r"^(ansible_(become_)?)pass$": r"\1password",
+}
 
 
 def wrong_old_host(
@@ -52,16 +58,19 @@ def shared_variables(hostvars: Any, hosts: Sequence[str], old_host: str) -> list
     of_hosts = [raw_variables(hostvars, host) for host in hosts]
     names = set(of_hosts[0]).intersection(*of_hosts)
     facts = of_hosts[0].get("ansible_facts", ())
-    names -= {*raw_variables(hostvars, old_host), *facts, *(f"ansible_{name}" for name in facts)}
-    names -= _other_spellings(raw_variables(hostvars, old_host)).union(ADDRESSES)
+    names -= {*facts, *(f"ansible_{name}" for name in facts), *ADDRESSES}
+    own_settings = set(map(_setting_of, raw_variables(hostvars, old_host)))
+    names = {name for name in names if _setting_of(name) not in own_settings}
     own_names = [name for name in sorted(names) if not name.startswith(PRIVATE)]
     rendered = [Rendered({**raw, "hostvars": hostvars}, loader_of(hostvars)) for raw in of_hosts]
     return [name for name in own_names if name.isidentifier() and _is_shared(name, rendered)]
 
 
-def _other_spellings(names: Iterable[str]) -> set[str]:
-    """Name what would win over a host's own setting, as ansible_ssh_user does over ansible_user."""
-    return {name.replace("ansible_", "ansible_ssh_", 1) for name in names}
+def _setting_of(name: str) -> str:
+    """Return one name for all spellings of a setting, because any of them may win in Ansible."""
+    for pattern, usual in SPELLINGS.items():
+        name = re.sub(pattern, usual, name)
+    return name
 
 
 def _is_shared(name: str, of_hosts: Sequence[Rendered]) -> bool:

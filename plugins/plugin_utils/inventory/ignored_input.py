@@ -42,9 +42,12 @@ def unread_folders(
 
 def typing_errors(names: Iterable[str], known: Collection[str]) -> list[tuple[str, str]]:
     """(variable that nothing reads, the known one that was probably meant)."""
-    unknown = (name for name in sorted({*names} - {*known}) if re.match("aether_[^_]", name))
-    meant = {name: difflib.get_close_matches(name, known, 1, ALIKE) for name in unknown}
-    return [(name, near[0]) for name, near in meant.items() if near]
+    errors = []
+    for name in sorted({*names} - {*known}):
+        usual = name.lower().replace("-", "_")
+        if re.match("aether_[^_]", usual):
+            errors += [(name, meant) for meant in difflib.get_close_matches(usual, known, 1, ALIKE)]
+    return errors
 
 
 def texts_in(value: Any) -> Iterator[str]:

@@ -146,6 +146,13 @@ def test_folders_of_variables_that_are_not_read(tmp_path):
     assert not [*unread_folders(places, [str(tmp_path)], ["n1"])]
 
 
+@pytest.mark.parametrize(
+    "name", ["Aether_Management_Port", "AETHER_MANAGEMENT_PORT", "aether-management-port"]
+)
+def test_another_spelling_is_a_typing_error(name):
+    assert typing_errors([name], set(options())) == [(name, "aether_management_port")]
+
+
 def test_typing_errors():
     known = set(options())
     names = [
