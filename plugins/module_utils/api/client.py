@@ -39,8 +39,9 @@ from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble, at_port
 from .exchange import REQUEST_ID, Connections, Incoming, NoResponse, Outgoing
+from .proxy import proxy_of
 from .request_log import Request, log_request
-from .routing import Way, current_way
+from .routing import OUT_OF_REACH, Way, current_way
 from .standard_http import StandardConnections
 from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner, parse_answer
@@ -405,6 +406,12 @@ class Client:
                 " password, write /, # and ? as %2F, %23 and %3F."
             )
             raise AetherError("bad_input", message) from None
+        except ImportError:
+            message = (
+                "A proxy variable of the environment, such as ALL_PROXY, names a SOCKS proxy. For"
+                " that, run: pip install 'httpx[socks]'"
+            )
+            raise AetherError("bad_input", message) from None
 
     def _trouble(
         self, endpoint: Endpoint, path: str, error: Exception, is_late: bool, seconds: float
@@ -425,6 +432,8 @@ class Client:
         if error.is_connected:
             text = "%s closed the connection during %s (%s)." % (url, path, said)
             return EndpointTrouble("down", text, may_pass=True)
+        if self._use_proxy and (proxy := proxy_of(url)):
+            return NoConnection(OUT_OF_REACH, f"no connection to the proxy {proxy} ({said})")
         self._down.add(url)
         text = f"no connection to {url} ({said})."
         # Where the port is closed, another try does not help.

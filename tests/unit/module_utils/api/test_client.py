@@ -165,6 +165,26 @@ def test_an_answer_that_is_no_json_is_refused():
     assert "not a JSON object" in caught.value.trouble.text
 
 
+@pytest.mark.parametrize(("no_proxy", "kind", "place"), [("", "out_of_reach", "the proxy 127.0.0.1:2 "), ("127.0.0.1", "down", "http://127.0.0.1:1 ")])
+def test_a_dead_proxy_is_not_blamed_on_the_node(monkeypatch, no_proxy, kind, place):
+    nobody = parse_endpoints(["http://127.0.0.1:1"])
+    monkeypatch.setenv("http_proxy", "http://ann:sesame@127.0.0.1:2")
+    monkeypatch.setenv("no_proxy", no_proxy)
+    with pytest.raises(EndpointTrouble) as caught:
+        Client(nobody, use_proxy=True).read(nobody[0], "/x")
+    assert caught.value.trouble.kind == kind
+    assert "no connection to " + place in caught.value.trouble.text
+
+
+def test_a_socks_proxy_names_its_library(monkeypatch):
+    nobody = parse_endpoints(["http://127.0.0.1:1"])
+    monkeypatch.setenv("all_proxy", "socks5://127.0.0.1:2")
+    monkeypatch.setenv("no_proxy", "")
+    monkeypatch.setitem(sys.modules, "socksio", None)
+    with pytest.raises(AetherError, match=r"httpx\[socks\]"):
+        Client(nobody, use_proxy=True).read(nobody[0], "/x")
+
+
 def test_the_environments_proxy_is_ignored_unless_asked_for(monkeypatch):
     proxy, nobody = Listening(member("n1", ["n1"]), threading.Barrier(1)), parse_endpoints(["http://127.0.0.1:1"])
     proxy.said["http://127.0.0.1:1/x"] = (200, {"through": "the proxy"})
