@@ -23,6 +23,9 @@ from ...host.system.process import management_port_in
 MANAGEMENT, APPLICATION = "aether_management_port", "aether_app_http_port"
 CLUSTER, KEEPER = "aether_cluster_port", "aether_keeper_port"
 HEAP = re.compile(r"(?:-Xmx|-XX:MaxHeapSize=)(\d+)([kmgt]?)", re.I)
+INITIAL_HEAP = re.compile(r"(?:-Xms|-XX:(?:Initial|Min)HeapSize=)(\d+)([kmgt]?)", re.I)
+# The unit's own CapabilityBoundingSet is empty, and limits the first.
+FOR_LOW_PORTS = {"AmbientCapabilities", "CapabilityBoundingSet"}
 MEGABYTES = {"": 2**-20, "k": 2**-10, "m": 1, "g": 2**10, "t": 2**20}
 
 
@@ -31,7 +34,8 @@ def unfit_settings(host: Host) -> list[Finding]:
     if not (host.is_compared and host.wanted.ports):
         return []
     predicted = [_as_accepted(host, found) for found in (*_of_heap(host), *_of_ports(host))]
-    return [replace(found, node=host.id) for found in (*predicted, *_of_reused_port(host))]
+    certain = [*_of_initial_heap(host), *_of_reused_port(host)]
+    return [replace(found, node=host.id) for found in (*predicted, *certain)]
 
 
 def _as_accepted(host: Host, finding: Finding) -> Finding:
@@ -41,9 +45,9 @@ def _as_accepted(host: Host, finding: Finding) -> Finding:
     return finding
 
 
-def _heaps(arguments: Sequence[str]) -> list[tuple[str, float]]:
+def _heaps(arguments: Sequence[str], pattern: re.Pattern[str] = HEAP) -> list[tuple[str, float]]:
     """List the arguments that set the heap, with its size in MB. Java takes the last one."""
-    matches = filter(None, map(HEAP.fullmatch, arguments))
+    matches = filter(None, map(pattern.fullmatch, arguments))
     return [(match[0], int(match[1]) * MEGABYTES[match[2].lower()]) for match in matches]
 
 
@@ -60,6 +64,18 @@ def _of_heap(host: Host) -> Iterator[Finding]:
     finding = heap_finding(setting, size, memory_mb)
     if finding and _heap_may_grow(host, size):
         yield finding
+
+
+def _of_initial_heap(host: Host) -> Iterator[Finding]:
+    """Find a heap that would begin above its maximum. Java does not start then."""
+    initial = _heaps(host.wanted.arguments, INITIAL_HEAP)
+    largest = _heaps(host.wanted.arguments)
+    if initial and largest and initial[-1][1] > largest[-1][1]:
+        yield Finding(
+            "heap",
+            f"{initial[-1][0]} in aether_java_options is more than the heap of {largest[-1][1]:.0f}"
+            " MB, so Java would not start. Lower that option, or raise aether_heap.",
+        )
 
 
 def _heap_may_grow(host: Host, size: float) -> bool:
@@ -85,7 +101,7 @@ def _of_ports(host: Host) -> Iterator[Finding]:
     state = host.state
     keeper_port = state.configured_ports.get(KEEPER)
     keeper_moves = keeper_port != host.wanted.ports[KEEPER]
-    is_privileged = any("AmbientCapabilities" in drop_in["sets"] for drop_in in state.drop_ins)
+    is_privileged = FOR_LOW_PORTS.issubset(name for each in state.drop_ins for name in each["sets"])
     for name, protocol, port in _new_ports(host):
         change = f"{name} changes to {port}/{protocol}"
         is_freed = keeper_moves and port == keeper_port

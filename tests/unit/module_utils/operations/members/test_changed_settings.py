@@ -63,6 +63,17 @@ def test_it_is_a_warning_if_the_user_accepts_it_or_may_change_the_host_first(var
     assert judged(variables, runs_tasks_first=True) == [(code, "warning")]
 
 
+@pytest.mark.parametrize("option", ["-Xms2g", "-Xms1025m", "-XX:InitialHeapSize=2G"])
+def test_an_initial_heap_above_the_maximum_cannot_be_accepted(option):
+    before = {"aether_heap": "4g", "aether_java_options": [option]}
+    assert judged({**before, "aether_heap": "1g"}, before, accepted=["heap"]) == [("heap", "error")]
+
+
+def test_an_ambient_capability_alone_opens_no_port():
+    state = {"drop_ins": [drop_in("AmbientCapabilities")]}
+    assert judged({APPLICATION: 80}, state=state) == [("port_privileged", "error")]
+
+
 def test_a_large_heap_that_fits_is_a_warning():
     assert judged({"aether_heap": "7g"}) == [("heap", "warning")]
 
@@ -71,6 +82,7 @@ def test_a_large_heap_that_fits_is_a_warning():
     ("variables", "before", "state"),
     [
         ({"aether_heap": "6g"}, {}, {}),
+        ({"aether_heap": "1g", "aether_java_options": ["-Xms2g", "-Xms1024m"]}, {}, {}),
         ({"aether_heap": "64g", "aether_gc": "g1"}, {"aether_heap": "64g"}, {}),
         ({"aether_heap": "64g", "aether_gc": "g1"}, {"aether_heap": "64g"}, DOWN),
         ({"aether_heap": "32g"}, {"aether_heap": "64g"}, {}),
@@ -79,7 +91,7 @@ def test_a_large_heap_that_fits_is_a_warning():
         ({APPLICATION: 4000, CLUSTER: 3000}, {}, {}),
         ({APPLICATION: 9186, KEEPER: 9187}, {}, {}),
         ({MANAGEMENT: 8070, APPLICATION: 8071}, {}, {}),
-        ({APPLICATION: 80}, {}, {"drop_ins": [drop_in("AmbientCapabilities")]}),
+        ({APPLICATION: 80}, {}, {"drop_ins": [drop_in(*changed_settings.FOR_LOW_PORTS)]}),
         ({APPLICATION: 80}, {}, {"unprivileged_port_start": 0}),
     ],
     ids=str,
