@@ -2,12 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the routes that several slices declare. Only one of them answers (docs/product.md 6)."""
+"""Finds the routes that several slices match. Any one of them answers (docs/product.md 6)."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
+from pathlib import PurePosixPath
 
 from ..basics.names import STAND_IN_SUFFIX, base
 from .blueprints import Document
@@ -16,7 +17,10 @@ from .report import short
 from .routes import listed, route_name
 
 SliceRoutes = Mapping[str, frozenset[str]]  # artifact -> its routes, as route_name gives them
-ADVICE = "Only one slice can serve a route. Give each slice its own paths, in a new version."
+ADVICE = (
+    "Only one slice can serve a route, which includes all paths below it. Give each slice its own"
+    " paths, in a new version."
+)
 
 
 def describe_shared_routes(routes: SliceRoutes) -> list[str]:
@@ -66,7 +70,14 @@ def _shared(routes: SliceRoutes) -> dict[tuple[str, ...], list[str]]:
             for name in names:
                 slices_by_route[name].append(artifact)
     routes_by_slices: dict[tuple[str, ...], list[str]] = defaultdict(list)
-    for name, slices in sorted(slices_by_route.items()):
+    for name in sorted(slices_by_route):
+        slices = {each for prefix in _prefixes(name) for each in slices_by_route.get(prefix, ())}
         if len(set(map(base, slices))) > 1:
-            routes_by_slices[tuple(slices)].append(name)
+            routes_by_slices[tuple(sorted(slices))].append(name)
     return routes_by_slices
+
+
+def _prefixes(route: str) -> list[str]:
+    """List the routes that also match the requests of this one, and itself."""
+    method, _, path = route.partition(" ")
+    return [route, *(f"{method} {parent}" for parent in PurePosixPath(path).parents)]

@@ -248,6 +248,9 @@ class SliceRules(Protocol):
     def can_open_routes(self) -> bool:
         """Tell whether public access or [security.overrides] can leave a route unprotected."""
 
+    def can_share_routes(self) -> bool:
+        """Tell whether two slices may run whose routes match the same request."""
+
     def can_baseline(self) -> bool:
         """Tell whether a baseline can end a migration that has begun."""
 

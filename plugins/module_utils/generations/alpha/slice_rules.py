@@ -93,6 +93,9 @@ class SliceRules:
     def can_open_routes(self) -> bool:
         return self.session.dialect.CAN_APPLY  # the runbook's API has no routes
 
+    def can_share_routes(self) -> bool:
+        return True
+
     def can_baseline(self) -> bool:
         return True
 

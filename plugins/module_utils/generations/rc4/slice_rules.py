@@ -73,6 +73,9 @@ class SliceRules:
     def can_open_routes(self) -> bool:
         return False
 
+    def can_share_routes(self) -> bool:
+        return False  # it takes the longest prefix, and refuses equal routes
+
     def can_baseline(self) -> bool:
         return False  # docs/product-rc4.md 9
 

@@ -107,7 +107,7 @@ def predict(
     findings += heap_warnings(jars.session, new.values(), plan.counts, plan.gone)
     findings += _opened_routes(plan, jars, new)
     remarks = list(version.differences())
-    if any(manifest.routes for manifest in new.values()):
+    if rules.can_share_routes() and any(manifest.routes for manifest in new.values()):
         served = read_routes(jars.session).routes
         staying = {artifact: served[artifact] for artifact in served.keys() - set(plan.gone)}
         remarks += taken_routes(new.values(), staying, plan.documents)

@@ -217,12 +217,12 @@ def of_slices(
     return found
 
 
-def of_routes(routing: Routing) -> list[ToFix]:
+def of_routes(routing: Routing, can_share: bool) -> list[ToFix]:
     delivery = routing.delivery
     sentences_by_code = {
         "lost_routes": replace(routing, unread={}).route_problems(),
         "unread_routes": Routing(unread=routing.unread).route_problems(),
-        "shared_route": describe_shared_routes(routing.routes),
+        "shared_route": describe_shared_routes(routing.routes) if can_share else [],
         "unsubscribed": delivery.repairable_problems(),
         "misdirected": delivery.publisher_problems(),
         "unread_subscriptions": delivery.unknowns(),

@@ -267,7 +267,7 @@ def _result(
     to_fix = needs_attention(look, members, slices, certificates, keepers)
     routing = confirmed_routing(session)
     extras = session.slices.extra_instances()
-    to_fix += of_routes(routing)
+    to_fix += of_routes(routing, session.slice_rules.can_share_routes())
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     open_routes = read_open_routes(session)
     to_fix += [ToFix("open_route", sentence) for sentence in open_routes]

@@ -93,6 +93,8 @@ def test_scale_slices_warns_of_a_blueprint(cluster, tmp_path):
     ("application", "paths", "shared"),
     [
         ("outlet", {"basket": ["/cart/item/{name}/price"]}, "share GET /cart/item."),
+        ("outlet", {"basket": ["/cart/item/export"]}, "share GET /cart/item/export."),
+        ("outlet", {"basket": ["/cart/{id}"]}, "share GET /cart/count, GET /cart/item."),
         ("outlet", {"basket": ["/cart/count/"]}, "share GET /cart/count."),
         ("outlet", {"basket": ["/sum"], "tax": ["/sum"]}, "basket and tax share GET /sum."),
         ("shop", {"cart": ["/cart/count"], "tax": ["/cart/count"]}, "cart and tax share"),
@@ -112,3 +114,9 @@ def test_a_route_may_move_within_its_application(cluster, tmp_path):
 def test_versions_and_the_copy_of_a_slice_are_meant_to_share_routes():
     slices = [artifact("cart"), artifact("cart", "1.1.0"), artifact("cart-former")]
     assert describe_shared_routes(dict.fromkeys(slices, frozenset({"GET /cart"}))) == []
+
+
+@pytest.mark.parametrize("other", ["GET /cartoon", "POST /cart/count", "GET /shop/cart"])
+def test_a_route_covers_only_whole_segments_below_it_with_its_method(other):
+    declared = {artifact("cart"): frozenset({"GET /cart"}), artifact("tax"): frozenset({other})}
+    assert describe_shared_routes(declared) == []
