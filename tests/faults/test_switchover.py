@@ -166,6 +166,8 @@ def test_the_same_command_finishes_and_then_changes_nothing(pair):
         assert switch(pair, "green").changes == []
     assert pair.ready() == pair.only("green")
     assert pair.processes("blue") == []
+    assert pair.starting_at_boot("blue") == []
+    assert pair.starting_at_boot("green") == pair.hosts["green"]
 
 
 def test_neither_a_power_cut_nor_site_revives_the_source(pair):

@@ -79,6 +79,12 @@ class BlueGreen:
         ids = [self.lab.pool.exec(host, *show).stdout.strip() for host in self.hosts[side]]
         return [number for number in ids if number != "0"]
 
+    def starting_at_boot(self, side: str) -> list[str]:
+        """List the hosts that would start the node after a reboot."""
+        show = ("systemctl", "show", SERVICES[side], "--property=UnitFileState", "--value")
+        states = {host: self.lab.pool.exec(host, *show).stdout for host in self.hosts[side]}
+        return [host for host, state in states.items() if state.strip() == "enabled"]
+
     def wipe(self) -> None:
         """Remove what ``Lab.empty`` does not know."""
         for host in filter(self.lab.pool.powered, self.lab.hosts):
