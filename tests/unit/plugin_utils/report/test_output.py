@@ -20,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     capacity_info,
+    examination,
     info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
@@ -175,7 +176,7 @@ def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
         said = dict(SAVED, confirmed_seconds_ago=next(ages))
         return dict.fromkeys(FIVE, report_from(said))
 
-    monkeypatch.setattr(info, "ask_keepers", ask_keepers)
+    monkeypatch.setattr(examination, "ask_keepers", ask_keepers)
     run(quorum_check, locked, api_key="sesame", require="complete", timeout=20)
     assert run(info, locked, api_key="sesame", keeper_port=1, settle_timeout=5)["attention"] == []
     assert next(ages, None) is None

@@ -1,0 +1,238 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads what ``status`` needs beside its status poll, and collects what needs attention."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property
+
+from ...basics.errors import AetherError, Data, Options
+from ...basics.standby import Standby
+from ...basics.waiting import Polled, wait_until
+from ...cluster.count_rule import VARIABLE, describe_changes
+from ...cluster.failures import Event, not_started, removed_by_product
+from ...cluster.host import Host
+from ...cluster.look import Look
+from ...cluster.migrations import holding
+from ...cluster.routes import Routing
+from ...cluster.stale_entries import blocking
+from ...cluster.standby import prevailing, standby_of
+from ...saving.keepers import ask_keepers
+from ...saving.versions import Report
+from ..applications.count_plan import count_members, plan_counts, rule_of
+from ..applications.own_counts import doubtful_subscribers
+from ..applications.released import unfinished_deployments
+from ..generation import Generation
+from ..heap import estimate_heap
+from ..members.comparison import Comparison
+from ..members.hung_nodes import with_causes
+from ..route_security import read_open_routes, read_stored_overrides
+from ..routes import confirmed_routing
+from ..session import Session
+from .application_check import ApplicationCheck
+from .attention import (
+    Advised,
+    ToFix,
+    needs_attention,
+    of_nodes,
+    of_routes,
+    of_slices,
+    with_remedies,
+)
+from .compared_hosts import stale_locks, with_hosts
+from .drains import with_ends_of_drains
+from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
+from .lost_members import without_effects
+from .lost_states import with_lost_states
+from .peer_lists import with_peer_lists
+from .tls_change import with_tls_change
+
+NOT_STOPPED = (
+    "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
+)
+UNFINISHED = (
+    "The deployment of %s has not finished, so the new version is unchecked, and two versions may"
+    " serve. Unless deploy is still running, run the same deploy command again. It finishes the"
+    " deployment, or rolls a bad version back."
+)
+KEEPERS_CONFIRM = 6.0  # seconds
+
+
+@dataclass
+class Examination:
+    """Each property asks the cluster once. ``workers``: nodes that Aether has made workers."""
+
+    params: Options
+    session: Session
+    look: Look
+    hosts: Sequence[Host]
+    compared: Comparison
+    application: ApplicationCheck
+    certificates: Sequence[Data]
+    workers: Sequence[str]
+
+    @cached_property
+    def keepers(self) -> dict[str, Report] | None:
+        """None if they are not asked."""
+        is_asked = self.params["keeper_port"] and self.session.dialect.SHOWS_STATE
+        return _keepers(self.params, self.session) if is_asked else None
+
+    @cached_property
+    def generation(self) -> Generation:
+        jars = [host.state.current_jar.get("generation", "") for host in self.hosts]
+        jars += [report.generation for report in (self.keepers or {}).values()]
+        return self.session.generation_also_if_down(self.look, jars)
+
+    @cached_property
+    def events(self) -> Sequence[Event]:
+        return self.session.events() if self.look.reliable else []
+
+    @cached_property
+    def removed(self) -> Mapping[str, Event]:
+        return removed_by_product(self.events, self.look.witness.blueprints)
+
+    @cached_property
+    def routing(self) -> Routing:
+        return confirmed_routing(self.session)
+
+    @cached_property
+    def open_routes(self) -> list[str]:
+        return read_open_routes(self.session)
+
+    @cached_property
+    def unfinished(self) -> list[str]:
+        return [UNFINISHED % version for version in unfinished_deployments(self.session)]
+
+    @cached_property
+    def standby(self) -> Standby:
+        if self.keepers:
+            return prevailing(report.standby for report in self.keepers.values())
+        return standby_of(self.hosts)
+
+    def advise(self) -> list[Advised]:
+        """List what needs attention, the most urgent first, with the playbook for each."""
+        if self.standby.is_stopped:  # every playbook leaves it so
+            running = [view.id for view in self.look.answering]
+            to_fix = of_nodes("not_stopped", running, NOT_STOPPED)
+        else:
+            to_fix = self._with_causes(self._findings())
+        return with_remedies(to_fix, self.generation.name, not self.standby.gets_traffic)
+
+    def _findings(self) -> list[ToFix]:
+        session, hosts, compares = self.session, self.hosts, self.params["compare"]
+        first = [
+            *(stale_locks(hosts) if compares else ()),  # the lock refuses the other remedies
+            *of_crashes(hosts),  # a start does not help such a member for long
+            *with_hosts(self._of_cluster(), self.compared, self.look),
+            *(ToFix("open_route", sentence) for sentence in self.open_routes),
+            *(ToFix("security_overrides", text) for text in read_stored_overrides(session)),
+            *(_lowered(session, hosts) or _count_drift(session, self.params)),
+        ]
+        findings = with_ends_of_drains(first, hosts, self.params["command"])
+        if compares:
+            findings += _small_heap(session, self.look)
+            findings += [*of_strangers(self.look), *of_saved_states(hosts)]
+        # Last, because each other finding may be the cause of failed requests.
+        unfinished = [ToFix("unfinished_deploy", text) for text in self.unfinished]
+        return [*findings, *(unfinished or self.application.findings())]
+
+    def _of_cluster(self) -> list[ToFix]:
+        advice, keepers = self.generation.advice, self.keepers or {}
+        slices = self._of_slices()
+        hosts_up = {*keepers, *(host.id for host in self.hosts if host.state.current_jar)}
+        explained = with_causes(self.look, self.hosts, keepers)
+        members = advice.of_members(explained, self.workers, hosts_up)
+        return [
+            *needs_attention(self.look, members, slices, self.certificates, self.keepers),
+            *of_routes(self.routing, self.session.slice_rules.can_share_routes()),
+            *advice.of_changes(self.look),
+        ]
+
+    def _of_slices(self) -> list[ToFix]:
+        session, look, advice = self.session, self.look, self.generation.advice
+        failed = not_started(self.events)
+        is_saved = any(report.version for report in (self.keepers or {}).values())
+        blocked = blocking(session.entries.unloaded, look)
+        findings = _held(session) or of_slices(
+            look, session.entries.notes, self.removed, failed, is_saved, advice, blocked
+        )
+        with suppress(AetherError):  # the table shows a member that does not answer
+            downgraded = session.generation.members.downgraded(session)
+            findings += [ToFix("downgraded", sentence) for sentence in downgraded.values()]
+        return findings
+
+    def _with_causes(self, findings: list[ToFix]) -> list[ToFix]:
+        """Put what the hosts explain in the place of its effects."""
+        look, hosts = self.look, self.hosts
+        named = with_peer_lists(with_identities(findings, look, hosts), look, hosts)
+        ordered = sorted(without_effects(named), key=lambda entry: entry.code != "not_in_inventory")
+        return with_lost_states(with_tls_change(ordered, look, hosts), look, hosts)
+
+
+def _keepers(params: Options, session: Session) -> dict[str, Report]:
+    """After an outage, keepers need a moment to confirm the state. That is no failure to save."""
+    reports: dict[str, Report] = {}
+
+    def confirmed() -> Polled:
+        reports.update(ask_keepers(session.endpoints, params["keeper_port"]))
+        return all(r.trouble or not r.is_behind for r in reports.values()), ""
+
+    wait_until(confirmed, min(params["settle_timeout"], KEEPERS_CONFIRM))
+    return reports
+
+
+def _held(session: Session) -> list[ToFix]:
+    """Failed migrations, where they keep slices from starting."""
+    told = session.ask_witness(session.dialect.holding_schemas)
+    return [
+        ToFix("failed_migration", finding.sentence, {"database": section})
+        for section, schema in sorted((told or {}).items())
+        for finding in holding({section: schema})
+    ]
+
+
+def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
+    """What drains have lowered, and not restored. Only the notes on the hosts show it."""
+    if not any(host.state.has_drains for host in hosts):
+        return []
+    try:
+        sentences = session.generation.members.lowered_counts(session)
+    except AetherError as error:
+        return [ToFix("unreadable_drain", error.message)]
+    return [ToFix("lowered", sentence) for sentence in sentences]
+
+
+def _count_drift(session: Session, params: Options) -> list[ToFix]:
+    """More instances than the inventory asks for are no drift: the autoscaler adds some."""
+    if reason := params["unusable"].get("slice_instances"):
+        return [ToFix("slice_instances", f"The instance counts are not compared: {reason}")]
+    rule = rule_of(params)
+    if not session.last.holds("majority"):
+        return []
+    try:
+        plan = plan_counts(session, rule, count_members(session.last))
+    except AetherError as error:
+        sentence = f"{VARIABLE} is not compared: {error.message}"
+        return [ToFix("slice_instances", sentence)] if rule else []
+    mistakes = [*(refusal.sentence for refusal in plan.ruled.refusals), *plan.ruled.warnings]
+    to_fix = [ToFix("slice_instances", sentence) for sentence in mistakes]
+    higher = plan.to_raise(len(session.last.layout.on_duty))
+    for source, counts in ((VARIABLE, plan.ruled.counts), ("The blueprint", plan.own)):
+        changes = describe_changes(plan.running, {a: n for a, n in higher.items() if a in counts})
+        if changes:
+            to_fix.append(ToFix("fewer_instances", f"{source} asks for more instances: {changes}."))
+    with suppress(AetherError):  # the blueprints could be read a moment ago
+        unheld = session.slices.unheld_counts({**doubtful_subscribers(session), **plan.counts})
+        to_fix += [ToFix(finding.code, finding.sentence) for finding in unheld]
+    return to_fix
+
+
+def _small_heap(session: Session, look: Look) -> list[ToFix]:
+    """Without a majority, no member may restart."""
+    history = estimate_heap(session) if look.holds("majority") else None
+    return [ToFix(f.code, f.sentence) for f in history.findings()] if history else []
