@@ -10,8 +10,6 @@ import json
 import signal
 
 import pytest
-import yaml
-from lab import ROOT
 from simnode.testing import SimCluster
 from support.plays.controllers import NEWEST, OLDEST, Controller
 

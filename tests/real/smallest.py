@@ -76,6 +76,7 @@ def smallest_bad_version(cluster: Cluster) -> None:
         with within_limits(cluster, what) as run, run.disturbed():
             run.most_failed = float("inf")  # the new version serves until it is rolled back
             run.most_lost = 1
+            run.fewest_instances = 0  # of the version that is replaced
             refused = cluster.play("deploy", cluster.members, *options)
             if not refused.code or not all(f"[{code}]" in refused.text for code in REFUSALS):
                 raise ScenarioFailed("deploy was not refused")
