@@ -52,7 +52,6 @@ FACTS = re.compile(
 NOT_GATHERED = "uses facts of the host, which were not gathered"
 # A sign in an error of Ansible, which may have the value -> what is wrong.
 CAUSES = {
-    r"decrypt|vault secret": "It is encrypted. Give the right password of the vault",
     r"lookup": (
         "Its lookup fails: the controller lacks the file, the command or the plugin. Begin a"
         " relative path with the variable inventory_dir"
@@ -182,7 +181,10 @@ def corrected(given: Variables) -> Data:
 
     The play shows what it sets. Options of Java with a secret stay a text, which plugins read.
     """
-    found = {name: _understood(name, given[name]) for name in set(given) & set(options())}
+    found = {}
+    for name in set(given) & set(options()):
+        with suppress(AnsibleError):  # it is encrypted, and the check names it where it is needed
+            found[name] = _understood(name, given[name])
     java = found.get("aether_java_options")
     if isinstance(java, list) and any(is_secret_option(str(option)) for option in java):
         del found["aether_java_options"]
@@ -438,6 +440,8 @@ class HostVariables(UserDict[str, Any]):
                 break
         if FACTS.search(text):
             return NOT_GATHERED
+        if re.search("decrypt|vault secret", why, re.I):
+            return f"is encrypted{where}. Give the right password with --ask-vault-pass"
         where += " (%s)" % text if text and not is_secret(name) else ""
         cause = next(cause for sign, cause in CAUSES.items() if re.search(sign, why, re.I))
         return "has a template%s that Ansible cannot read. %s" % (where, cause)

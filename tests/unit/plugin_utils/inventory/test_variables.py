@@ -22,9 +22,12 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.monito
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     FACTS,
     TYPES,
+    HostVariables,
     correct_answers,
+    corrected,
     options,
     typed,
+    wrong_variables,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
 from support.plays.hostvars import HostVars
@@ -151,6 +154,27 @@ def test_java_options_as_text_and_as_list(given, arguments):
 
 def test_plain_data_has_no_letters_for_a_text_of_a_vault():
     assert plain({"a": [VaultText()], 1: (b"b", 2.5)}) == {"a": ["ops-key"], "1": ["b", 2.5]}
+
+
+class LockedText:
+    """A text of ``!vault`` in a run without its password."""
+
+    def __str__(self):
+        raise AnsibleError("Attempting to decrypt but no vault secrets found.")
+
+    def __eq__(self, other):
+        return str(self) == other
+
+    __hash__ = object.__hash__
+    casefold = __iter__ = __str__
+
+
+@pytest.mark.parametrize("name", ["aether_api_key", "aether_cluster_secret", "aether_heap"])
+def test_an_encrypted_variable_without_its_password_is_named(name):
+    given = {name: LockedText()}
+    assert corrected(given) == {}
+    (refusal,) = wrong_variables([HostVariables({"a": given}, "a")], [name])
+    assert refusal == f"{name} of a is encrypted. Give the right password with --ask-vault-pass"
 
 
 def test_everything_that_cannot_be_used_is_said_at_once():
