@@ -27,3 +27,11 @@
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_keeper
         tasks_from: service.yml  # check_inventory.yml has checked the variables
+
+    - name: Say what has changed
+      ansible.builtin.debug:
+        msg: "The keeper of {{ inventory_hostname }} {{ 'is now' if aether__kept is changed else 'was already' }} as the inventory says."
+      when:
+        - aether_change is not defined  # such a playbook ends with its own summary
+        - aether__kept is reachable
+        - aether__kept.start.listening | default(true)

@@ -11,7 +11,7 @@ from local_hosts import play
 
 ROLES = ("aether_install", "aether_tls", "aether_roll")
 OF_README = {"aether_graceful": True, "aether_slice_instances": "80%"}
-MOST_TASKS = 132
+MOST_TASKS = 133
 GATHERING = 3  # tasks that these hosts leave out
 FIRST_TASK = "Check the variables of the role"
 DROP_IN = "/etc/systemd/system/aether.service.d/own.conf"
