@@ -74,6 +74,7 @@ REMEDIES = {
     "lists_differ": Remedy(RESTART),
     "bad_peer_list": BY_HAND,
     "not_added": ADD,
+    "unfinished_removal": Remedy("remove_node -e aether_remove={nodes}"),
     "outdated_node": ADD,
     "not_in_inventory": BY_HAND,
     "not_removed": Remedy("remove_node -e aether_remove={nodes} -e aether_remove_dead=true"),

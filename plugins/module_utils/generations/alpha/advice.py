@@ -30,14 +30,12 @@ from .order.outdated_nodes import outdated_nodes
 
 NOT_ADDED = (
     "The inventory has %s, and not every peer list does. If it was removed, take it out of the"
-    " inventory. If its removal was interrupted, run remove_node again. Otherwise add it."
+    " inventory. Otherwise add it."
 )
+REMOVAL = "If a removal of %s was interrupted, finish that instead."
 ONE_MORE = "For that, first add one more host, because the number of members must be odd."
 ONE_MORE_TO_ADD = "add_node needs one more host, because the number of members must be odd."
-JOINED_FIRST = (
-    "The peer list of %s lacks a member, so a change has not finished. If that was a removal, run"
-    " remove_node again. Otherwise resume add_node."
-)
+JOINED_FIRST = "The peer list of %s lacks a member, so a change has not finished. Resume add_node."
 ABSENT = (
     "The inventory lacks %s, which the majority needs. If these hosts can come back, put them back"
     " into aether_nodes and run site: then nothing is lost."
@@ -85,7 +83,7 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     members = members_of(lists, look.ids) if lists else look.ids
     new = [i for i in look.ids if i not in members]
     to_add = [i for i in new if i not in workers]
-    joined_first = list(short_lists(lists, look.ids))
+    joined_first = short_lists(lists, look.ids)
     causes: dict[str | None, ToFix] = {
         node: ToFix("not_added" if node in new else "worker", WORKER % node) for node in workers
     }
@@ -97,7 +95,9 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     if look.absent_running:  # what else differs from such an inventory means nothing
         return [outdated_inventory(look.absent_running), *causes.values()]
     if look.holds("majority") and joined_first and not look.absent:
-        return [*of_nodes("not_added", joined_first, JOINED_FIRST), *causes.values()]
+        resuming = of_nodes("not_added", list(joined_first), JOINED_FIRST)
+        lacking = sorted(frozenset[str]().union(*joined_first.values()))
+        return [*resuming, *causes.values(), *_removal(look, lacking)]
     if look.holds("majority"):
         return _with_majority(look, causes, to_add, hosts_up)
     # Only members that are down count: the problems of the others result from that.
@@ -142,13 +142,19 @@ def _with_majority(
     elif new:  # add_node also starts the members that are down, and site would refuse
         sentence = NOT_ADDED if len(look.listed) % 2 else f"{NOT_ADDED} {ONE_MORE}"
         others = [e._replace(code="not_added") if e.code == "down" else e for e in causes.values()]
-        return [*others, *of_nodes("not_added", new, sentence)]
+        return [*others, *of_nodes("not_added", new, sentence), *_removal(look, new)]
     elif hostless:
         replaced = hostless
         advice = start_of_unreachable(hostless, has_majority=True)
     else:
         return list(causes.values())
     return [advice, *(entry for node, entry in causes.items() if node not in replaced)]
+
+
+def _removal(look: Look, nodes: Sequence[str]) -> list[ToFix]:
+    """Peer lists that differ in these nodes do not tell a growth from a removal."""
+    is_begun = any(set(nodes).intersection(view.core_nodes) for view in look.answering)
+    return of_nodes("unfinished_removal", nodes, REMOVAL) if is_begun else []
 
 
 def _of_absent(look: Look, new: Sequence[str]) -> ToFix:

@@ -424,6 +424,14 @@ def two_new_hosts(april):
     yield
 
 
+@case("unfinished_removal", size=5)
+def removal_interrupted(april):
+    removal = {"change": "remove", "remove": ["n4", "n5"], "allow_overload": True}
+    steps = april.task(plan_info, hosts=april.hosts(), **removal)["plan"]["steps"]
+    april.step(steps[0])
+    yield
+
+
 @case("outdated_node")
 def lost_hosts_return_after_a_recovery(april):
     old, recovered = april.names, ["n3", "n4", "n5"]

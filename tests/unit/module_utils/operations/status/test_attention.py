@@ -98,7 +98,8 @@ def test_a_lost_majority_is_started_or_recovered():
 
 def test_an_interrupted_change_and_a_host_that_left_the_inventory_too_early():
     assert plays(of(FIVE, n1={"core_nodes": frozenset(THREE), "cluster_size": 3})) == {
-        "add_node": {"n4", "n5"}
+        "add_node": {"n4", "n5"},
+        "remove_node -e aether_remove=n4,n5": {"n4", "n5"},
     }
     early = cluster(*(member(i, FIVE) for i in THREE), ids=THREE)
     assert plays(early) == {"": {"n4", "n5"}}

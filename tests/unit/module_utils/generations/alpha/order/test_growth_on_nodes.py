@@ -115,7 +115,7 @@ def test_a_count_that_needs_every_member_rises_after_the_last_step(april):
 def test_status_says_how_to_resume_beside_a_short_list(april):
     graceful(april, plan_of(april)["steps"][0])
     findings, _lines = april.status()
-    assert {finding.play for finding in findings} == {"add_node"}
+    assert [finding.play.split()[0] for finding in findings] == ["add_node", "remove_node"]
     assert "The peer list of n4 lacks a member" in findings[0].sentence
     (joining,) = [step for step in plan_of(april)["steps"] if step["action"] == "join"]
     assert (joining["node"], joining["new"]) == ("n5", True), "although n4's list names it"
