@@ -10,7 +10,7 @@
 
 # For each playbook that the user imports, because each may have its own variables. Not again for its parts.
 - name: Check the inventory
-  hosts: "{{ aether__nodes | pragmatica.aether._unchecked(hostvars | default({}) if aether__is_part else {}) }}"
+  hosts: "{{ aether__nodes | pragmatica.aether._unchecked(hostvars | d({}) if aether__is_part else {}) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0

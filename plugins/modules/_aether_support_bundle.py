@@ -10,8 +10,8 @@ module: _aether_support_bundle
 short_description: Private - write the bundle, without secrets
 version_added: 0.2.0
 description:
-  - Asks every member for its own view, and writes an archive with these views and what M(pragmatica.aether._aether_support_info) has collected on the hosts. Its
-    file C(README.md) begins with what looks wrong.
+  - Asks every member for its own view, and writes an archive with these views and what M(pragmatica.aether._aether_support_info) has collected on the hosts.
+    Its file C(README.md) begins with what looks wrong.
   - Never fails because members or hosts do not answer. The playbook C(support_bundle) is the usual way to use it.
   - Values of inventory variables that are secret by their names, of C(aether_extra_env) and of C(aether_java_options) are replaced by C(********).
 options:

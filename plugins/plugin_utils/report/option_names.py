@@ -42,6 +42,8 @@ MADE_OF = {
     "aether_blueprint": {"src": "aether_blueprint"},
     "aether_capacity_info": {"window": "aether_window_seconds"},
     "aether_deploy": {"src": "aether_blueprint"},
+    "_aether_counts": {"slice_instances": "aether_slice_instances"},
+    "_aether_side": {"check_path": "aether_check_path", "check_headers": "aether_check_headers"},
     "_aether_plan_info": {"change": "aether_change", "confirmed_dead": "aether_confirm_dead"},
 }
 

@@ -40,7 +40,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
+    examination,
+    info,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
@@ -84,7 +87,7 @@ class Plays:
         self.validates = True  # aether_validate_certs of the play that runs
         self.counts = {}  # slice_instances, if the inventory has them
         self.file = folder / "shop.toml"  # what people give as FILE
-        for module in (info, hung_nodes):
+        for module in (examination, hung_nodes):
             patches.setattr(module, "ask_keepers", lambda *_where: self.reports)
 
     def close(self):

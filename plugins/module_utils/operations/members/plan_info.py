@@ -14,7 +14,6 @@ from typing import NamedTuple
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options
-from ...basics.release import ALPHA
 from ...basics.times import utc
 from ...basics.waiting import Polled
 from ...cluster.drain_plan import ended_drains
@@ -146,6 +145,7 @@ def run(params: Options, session: Session) -> Data:
     if want.to_fence and session.check_mode:
         steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
+    can_open_routes = generation.slice_rules(session).can_open_routes()
     refusals = [
         *other_releases(hosts, steps),
         *drifted.refusals,
@@ -155,7 +155,7 @@ def run(params: Options, session: Session) -> Data:
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps, look),
         *standby_refusals(hosts, steps),
-        *(opened_by_steps(session, look, steps, hosts) if generation.name == ALPHA else ()),
+        *(opened_by_steps(session, look, steps, hosts) if can_open_routes else ()),
         *(() if order.anew else refused_later(session, scaled, steps, hosts, want.remove)),
     ]
     refusals = with_certificate_problems(refusals, hosts, steps)

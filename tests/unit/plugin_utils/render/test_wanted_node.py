@@ -67,6 +67,7 @@ EXCEPTIONS = {
         drain_allow drain_timeout graceful make_room purge ready_timeout sync_attempts""",
     "says how Java or a JAR gets to the host; which one runs is compared": """download_dir jar_url
         java_install java_package java_version keep_releases package_timeout""",
+    "is compared with the packet filter, which needs no restart": "firewall management_from",
     "says how and when a certificate is issued": """tls_ca_days tls_ca_name
         tls_ca_passphrase tls_cryptography_package tls_days tls_renew_days""",
 }

@@ -47,14 +47,14 @@ def messages_in(path):
     nodes = list(ast.walk(tree_of(path)))
     comments = {id(node.value) for node in nodes if isinstance(node, ast.Expr)}
     texts = [n.value for n in nodes if isinstance(n, ast.Constant) and id(n) not in comments]
-    sentences = [text for text in texts if isinstance(text, str) and " " in text]
+    sentences = [text for text in texts if isinstance(text, str) and re.match("[^#].* ", text)]
     return [re.sub(r"%\(\w+\)", "%", text) for text in sentences if "\n" not in text]
 
 
 @cache
 def operation_of(module):
     found = import_module("ansible_collections.pragmatica.aether.plugins.modules." + module)
-    return getattr(found, module.partition("_")[2], None)
+    return getattr(found, module.partition("aether_")[2], None)
 
 
 def files_of(module):
@@ -88,6 +88,7 @@ def test_in_a_play_each_option_of_a_message_becomes_a_variable(module):
     assert set(variables.values()) <= set(options())
     for text in (text for path in files_of(module) for text in messages_in(path)):
         shown = names.with_variables(text.replace("%s", "x"), module, spec)
+        shown = shown.replace("aether_app_access: api_key", "a value")
         for option in set(spec) - OF_THE_PLAY:
             ways = (
                 r"'{0}'|(?<![\w.-]){0}(: (true|false|\[)|=)|\b([Oo]ption|[Ss]et|[Uu]se) {0}[.:,]\B"

@@ -259,7 +259,9 @@ def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch,
         assert is_out()
         monkeypatch.setattr("keeper.host.is_locked", lambda _path: play_begins)
 
-    report("UP", passed=True)
+    monkeypatch.setattr("keeper.check_record.SHORTEST_INTERVAL", 0.0)
+    for _check in range(2):  # a single one may be a probe
+        report("UP", passed=True)
     monkeypatch.setattr("keeper.host.wait_for", balancer_notices)
     monkeypatch.setattr("keeper.host.OPEN_REQUESTS", 0.0)
     monkeypatch.setattr("aether.generations.alpha.keeper.own_node.OLD_AFTER", 0.0)
