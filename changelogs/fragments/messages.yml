@@ -4,7 +4,11 @@ bugfixes:
     for the lock quotes the error of ssh, and advises no recovery after a rejected login.
   - >-
     A refusal with several reasons has a line for each. A removal that leaves too few members for
-    several slices gives one reason, with a command for each slice.
+    several slices gives one reason, with a command for each slice. The command that a refusal
+    advises stands whole on its own line.
+  - >-
+    After an interrupted removal, ``status`` prints the command that finishes it. ``keeper`` says on
+    which hosts it has changed something.
   - >-
     A host's name in ``aether_remove``, ``aether_replace`` or ``aether_confirm_dead`` is refused with
     the node id to use. ``add_node`` says when it finds no new host, ``capacity`` prints a removal

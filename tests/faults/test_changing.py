@@ -116,7 +116,7 @@ def test_a_lost_majority_comes_back_with_its_state(lab):
         survivor = lab.started("n1")
         lab.wait(lambda: not lab.ready("n1"), "n1 to notice", 90)
         refused = lab.play("rolling_restart", THREE, ok=False)
-        assert "Then run site." in refused.text and refused.changed == 0, refused.tail()
+        assert "pragmatica.aether.site" in refused.text and refused.changed == 0, refused.tail()
         lab.play("site", THREE)
     lab.judge_lost(witness)
     assert lab.started("n1") == survivor and all(lab.has_state(h) for h in THREE) and lab.active("n1") == 5

@@ -26,7 +26,7 @@ def test_site_starts_no_second_node_and_its_advice_moves_the_member(tmp_path):
         assert address == lab.ips["n3"]
         old_host = tmp_path / "old-host.json"
         old_host.write_text(json.dumps({"ungrouped": {"hosts": {name: {"ansible_host": address}}}}))
-        playbook, *options = re.search(r"Then run (.*?)\. \[", refusal.text)[1].split()
+        playbook, *options = re.search(r" pragmatica\.aether\.(.*?) \[", refusal.text)[1].split()
         lab.play(playbook, MOVED, "-i", str(old_host), *options, ids={"n4": "n3"})
         assert lab.has_state("n4")
         assert not lab.runs("n3")

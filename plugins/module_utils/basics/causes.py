@@ -39,13 +39,14 @@ def by_cause(findings: Iterable[Finding], nodes: Collection[str] = ()) -> list[F
     """
     causes: dict[tuple[object, ...], dict[_Case, Finding]] = {}
     for finding in findings:
-        case = _case(finding.sentence, [finding.node] if finding.node else nodes)
-        cause = finding.code, finding.option, finding.level, case.before, case.after
+        case = _case(finding.problem, [finding.node] if finding.node else nodes)
+        cure = finding.option, finding.remedy, finding.commands
+        cause = finding.code, finding.level, case.before, case.after, cure
         causes.setdefault(cause, {})[case] = finding
     found = []
     for cases in causes.values():
         first, *others = cases.values()
-        found.append(replace(first, sentence=_of_all(list(cases)), node=None) if others else first)
+        found.append(replace(first, problem=_of_all(list(cases)), node=None) if others else first)
     return found
 
 

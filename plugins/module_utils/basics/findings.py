@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -17,6 +18,7 @@ ERROR, WARNING, NOTE = "error", "warning", "note"
 class Finding:
     """Something that is wrong, and what to do. docs/site/error-codes.md explains each code.
 
+    ``remedy``: what to do, where later code may know better. Else ``problem`` says it, too.
     ``option``: for a refusal, the variable or option that overrides it.
     ``node``: the member or host that it is about, None if it is about all. ``peer``: the other one.
     ``level``: how serious it is. ``blocks``: see symptoms.py.
@@ -25,7 +27,7 @@ class Finding:
     """
 
     code: str
-    sentence: str
+    problem: str
     option: str | None = None
     node: str | None = None
     level: str = ERROR
@@ -33,6 +35,17 @@ class Finding:
     peer: str = ""
     evidence: str = ""
     commands: tuple[str, ...] = ()
+    remedy: str = ""
+
+    @classmethod
+    def from_data(cls, data: Mapping[str, Any]) -> Finding:
+        """Read what ``as_data`` has written."""
+        fields = dict(data)
+        return cls(problem=fields.pop("sentence"), **fields)
+
+    @property
+    def sentence(self) -> str:
+        return " ".join(filter(None, (self.problem, self.remedy)))
 
     def as_data(self, *fields: str) -> dict[str, Any]:
         """These fields; by default those of a refusal."""

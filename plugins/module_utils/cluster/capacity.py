@@ -201,7 +201,7 @@ def _of_latency(slices: Sequence[SliceLoad], loads: Sequence[Load]) -> Iterator[
                 f"{finding.sentence} Its nodes do not exhaust their processors, so also check the"
                 " database and other services that it calls. More instances do not speed those up."
             )
-            yield replace(finding, sentence=sentence)
+            yield replace(finding, problem=sentence)
         elif finding:
             yield finding
 

@@ -33,17 +33,14 @@ REFUSALS = {
     "no_name": "Name the %s.",
     "not_fenced": (
         "Two nodes with one id must never run, so a replacement needs -e aether_old_host=NAME or"
-        f" -e aether_confirm_dead=%s. {ASK_STATUS}"
+        " -e aether_confirm_dead=%s."
     ),
     "all": "This would remove every member. To give up a cluster, run uninstall.",
-    "grow": (
-        f"%s is in the inventory and not in the peer lists of the running members. {ASK_STATUS}"
-    ),
+    "grow": "%s is in the inventory and not in the peer lists of the running members.",
     "has_majority": "The cluster has its majority. To restart all nodes, use full_restart.",
     # Nodes that must not run
     "not_in_inventory": (
         "The inventory lacks %s, which the members' peer lists name and no member is connected to."
-        f" {ASK_STATUS}"
     ),
     "connected_stranger": (
         "%s is connected to the members and not in aether_nodes. Add it, or stop its service. A"
@@ -118,7 +115,7 @@ REFUSALS = {
     "no_cluster": "No node of the inventory answers. Start the cluster with site.",
     "no_majority": (
         "The cluster has no healthy majority. %s If a member was lost just now, a new leader"
-        f" needs half a minute. {ASK_STATUS}"
+        " needs half a minute."
     ),
     "only_copy": (
         "Some of the cluster's state is only on %s, and a restart could lose it for good. Save it"
@@ -129,7 +126,7 @@ REFUSALS = {
         "No order of restarts is safe for this change. full_restart can make it, but stops"
         " every slice."
     ),
-    "no_margin": f"The majority needs every member in sync, so none can restart. {ASK_STATUS}",
+    "no_margin": "The majority needs every member in sync, so none can restart.",
     "out_of_sync": (
         "%s is out of sync, and a node that starts could take its state. Run the playbook again."
     ),
@@ -155,6 +152,8 @@ REFUSALS = {
         " it is ready, or stop it."
     ),
 }
+# Their remedy depends on the members. refusal_advice.py puts it in the place of ASK_STATUS.
+ASKING_STATUS = {"not_fenced", "grow", "not_in_inventory", "no_majority", "no_margin"}
 OUTDATED = (
     "The inventory lacks %s, and may be outdated: the members' peer lists name each, and are"
     " connected to it. Use the current inventory, or add each host to aether_nodes, also if you"
@@ -182,7 +181,6 @@ NO_NEW_HOST = (
     "%s runs on the host that the inventory names for it. To replace that host, first give %s a new"
     " host: put its address into the inventory, and run the playbook again."
 )
-HOST_IS_DOWN = f"%s is unreachable. {ASK_STATUS}"
 ALONE = "The cluster would have one member (%s), and a single node never becomes active."
 NAMES = {
     "remove": "members to remove: -e aether_remove=ID",
@@ -215,7 +213,8 @@ def found(**cases: Collection[str] | bool) -> list[Finding]:
         if nodes:
             names = nodes if isinstance(nodes, (str, bool)) else ", ".join(nodes)
             sentence = REFUSALS[code].replace("%s", str(names))
-            refusals.append(Finding(code, sentence, OPTIONS.get(code)))
+            remedy = ASK_STATUS if code in ASKING_STATUS else ""
+            refusals.append(Finding(code, sentence, OPTIONS.get(code), remedy=remedy))
     return refusals
 
 
@@ -334,7 +333,7 @@ def impossible_size(cluster: Situation) -> list[Finding]:
     lacks_hosts = set(cluster.look.absent_running).difference(want.gone)  # another refusal
     if left == 1 and (want.remove or is_new) and not lacks_hosts:
         alone = ALONE % with_removed(cluster.staying, want)
-        return [Finding("small", f"{alone} {_way_to_a_good_size(cluster)}")]
+        return [Finding("small", alone, remedy=_way_to_a_good_size(cluster))]
     return found(
         too_many=size > MOST and not want.allow_large,
         cannot_form=is_new and margin < 0,
@@ -353,8 +352,7 @@ def unwise_size(cluster: Situation) -> list[Finding]:
         small=with_removed(cluster.staying, want) if is_small else "",
     )
     if refusals:
-        sentence = f"{refusals[-1].sentence} {_way_to_a_good_size(cluster)}"
-        refusals[-1] = replace(refusals[-1], sentence=sentence)
+        refusals[-1] = replace(refusals[-1], remedy=_way_to_a_good_size(cluster))
     return refusals
 
 
@@ -386,9 +384,10 @@ def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
     members = frozenset[str]().union(*cluster.lists.values())
     dead = [i for i in lost if i in want.remove and i not in cluster.lists]
     down = [i for i in lost if i in members and i not in (*dead, *cluster.lists)]
+    is_down = Finding("unreachable", f"{', '.join(down)} is unreachable.", remedy=ASK_STATUS)
     return [
         *found(dead=dead, unreachable=[i for i in lost if i not in (*dead, *down)]),
-        *([Finding("unreachable", HOST_IS_DOWN % ", ".join(down))] if down else []),
+        *([is_down] if down else []),
         *found(left_out=[i for i in want.limited if i in changed]),
     ]
 

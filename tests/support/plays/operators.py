@@ -16,7 +16,9 @@ from support.plays.machines import Entry
 
 IDS = r"(\w+(?:, \w+)*)"
 PLAYBOOKS = r"site|status|recover|upgrade|[a-z]+_node|[a-z]+_restart"
-COMMAND = re.compile(rf"\b(?:[Rr]un|down with) ({PLAYBOOKS})\b((?: -e \w+=[\w,-]+)*)")
+COMMAND = re.compile(
+    rf"\b(?:[Rr]un |down with |pragmatica\.aether\.)({PLAYBOOKS})\b((?: -e \w+=[\w,-]+)*)"
+)
 AGAIN = re.compile(r"[Rr]un (the playbook|it) again")
 # No slip of slips.py is of these kinds. An edit is taken to be meant, if it can be carried out.
 NEVER = "was removed|was interrupted|is a copy|another cluster|just now|has left|is a mistake"
@@ -35,8 +37,9 @@ class Operator:
         """Make the edits that a refusal advises. Return the next command, by default the same."""
         self.command = command
         applies = True
-        for sentence in SENTENCE_END.split(message):
-            applies = applies if sentence.startswith("Then ") else self._applies(sentence)
+        for sentence in SENTENCE_END.split(message.replace("\n- ", "\n")):
+            continues = sentence.startswith(("Then ", "    "))  # a command is indented
+            applies = applies if continues else self._applies(sentence)
             if not applies:
                 continue
             for pattern, edit in EDITS.items():

@@ -80,7 +80,7 @@ def _signs(journal: Journal, node: str) -> Iterator[Finding]:
         line = first_line(journal, mark)
         if line:
             text = sign.sentence.format(node, message_of(journal, line))
-            yield replace(sign, sentence=text, evidence=line)
+            yield replace(sign, problem=text, evidence=line)
 
 
 def _configuration(journal: Journal, wanted: Facts) -> Iterator[Finding]:

@@ -192,7 +192,7 @@ class Planner:
         wrong = refusal("member_count", len(self.staying), names)
         listed = {name_in(node_id) for node_id in self.want.listed_ids}
         if lacking := ", ".join(sorted(listed.difference(self.look.ids))):
-            return replace(wrong, sentence=f"{wrong.sentence} The inventory lacks {lacking}.")
+            return replace(wrong, problem=f"{wrong.problem} The inventory lacks {lacking}.")
         return wrong
 
     def story(self, steps: Sequence[Step], save: bool) -> tuple[str, ...]:

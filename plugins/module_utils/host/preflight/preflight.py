@@ -99,7 +99,7 @@ def check_hosts(
 
 def _accepted(finding: Finding) -> Finding:
     text = finding.sentence + " (Accepted by aether_preflight_accept.)"
-    return replace(finding, sentence=text, level=WARNING)
+    return replace(finding, problem=text, level=WARNING)
 
 
 def lines(findings: Iterable[Finding]) -> Iterator[str]:

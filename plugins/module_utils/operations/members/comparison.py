@@ -84,7 +84,7 @@ def _explained(refusal: Finding, findings: Sequence[Finding]) -> Finding:
         return refusal
     cause = " ".join(move.sentence for move in merged(moves))
     advice = "Running slices need the folder repository there; 'cp -a' keeps its owner."
-    return replace(refusal, sentence=f"{cause} {advice}")
+    return replace(refusal, problem=cause, remedy=advice)
 
 
 def is_disk_full(host: Host) -> bool:
@@ -96,9 +96,7 @@ def merged(findings: Iterable[Finding]) -> list[Finding]:
     nodes: dict[Finding, list[str]] = {}
     for finding in findings:
         nodes.setdefault(replace(finding, node=None), []).append(finding.node or "")
-    return [
-        replace(f, sentence="%s: %s" % (", ".join(ids), f.sentence)) for f, ids in nodes.items()
-    ]
+    return [replace(f, problem="%s: %s" % (", ".join(ids), f.problem)) for f, ids in nodes.items()]
 
 
 def not_ours(host: Host, look: Look) -> Iterator[Finding]:

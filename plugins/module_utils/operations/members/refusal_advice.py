@@ -99,28 +99,36 @@ def _takes_over_a_member(look: Look, hosts: Sequence[Host]) -> bool:
 def _with_advice(
     session: Session, look: Look, want: Want, hosts: Sequence[Host], refusals: Sequence[Finding]
 ) -> list[Finding]:
-    """Give the advice once, at the end of the last refusal that refers to ``status``."""
-    asking = [refusal for refusal in refusals if refusal.sentence.endswith(ASK_STATUS)]
-    advice = _advice_of_status(session, look, want, hosts) if asking else ""
+    """Give the advice once, with the last refusal that refers to ``status``."""
+    asking = [refusal for refusal in refusals if refusal.remedy == ASK_STATUS]
+    if not asking:
+        return list(refusals)
+    *earlier, last = asking
+    advice = _advice_of_status(session, look, want, hosts, last.code)
     if not advice:
         return list(refusals)
-    advised = [refusal for refusal in refusals if refusal not in asking]
-    for refusal in asking[:-1]:
-        advised.append(replace(refusal, sentence=refusal.sentence.removesuffix(f" {ASK_STATUS}")))
-    last = asking[-1]
-    cause = BESIDE_ADVICE.get(last.code, last.sentence.removesuffix(f" {ASK_STATUS}"))
-    return [*advised, replace(last, sentence=f"{cause} {advice}".strip())]
+    first, *alternatives = advice
+    problem = BESIDE_ADVICE.get(last.code, last.problem)
+    return [
+        *(refusal for refusal in refusals if refusal not in asking),
+        *(replace(refusal, remedy="") for refusal in earlier),
+        replace(last, problem=problem, remedy=first.remedy, commands=first.commands),
+        *alternatives,
+    ]
 
 
-def _advice_of_status(session: Session, look: Look, want: Want, hosts: Sequence[Host]) -> str:
-    """Return what it says of the members, with each command after its findings."""
+def _advice_of_status(
+    session: Session, look: Look, want: Want, hosts: Sequence[Host], code: str
+) -> list[Finding]:
+    """Return what it says of the members, as one finding with this code for each command."""
     moved = sorted({node for host in hosts for node in former_addresses(host, hosts)})
     look = with_causes(replace(look, moved=moved), hosts, {})
     hosts_up = {*want.limited, *(host.id for host in hosts if host.state.current_jar)}
     to_fix = session.generation.advice.of_members(look, (), hosts_up)
     advised = with_remedies(to_fix, session.generation.name, in_standby=False)
-    sentences = []
+    findings = []
     for play in dict.fromkeys(entry.play for entry in advised):
-        sentences += once_each((one.sentence for one in advised if one.play == play), look.ids)
-        sentences += [f"Then run {play}."] if play else []
-    return " ".join(sentences)
+        sentences = once_each((one.sentence for one in advised if one.play == play), look.ids)
+        commands = (f"{session.params['command']} pragmatica.aether.{play}",) if play else ()
+        findings.append(Finding(code, "", remedy=" ".join(sentences), commands=commands))
+    return findings

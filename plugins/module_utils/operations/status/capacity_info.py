@@ -71,7 +71,7 @@ def run(params: Options, session: Session) -> Data:
     least = (*LEVELS, "none").index(params["fail_on"])
     reached = [f for f in advice["findings"] if LEVELS.index(f["level"]) >= least]
     if reached:
-        text = explain(Finding(**finding) for finding in reached)
+        text = explain(Finding.from_data(finding) for finding in reached)
         about = {"level": advice["level"], "action": advice["action"]}
         codes = sorted({finding["code"] for finding in reached})
         text = "%s %s" % (advice["sentence"], text)
@@ -97,7 +97,7 @@ def capacity_report(
     table += ["", advice["sentence"], *_what_to_type(advice, slices, command)]
     table += [OF_FORMULA, advice["formula"]] if advice["formula"] else []
     table += [history.sentence()] if history and history.fits else []  # else it is a finding
-    for cause in by_cause(Finding(**finding) for finding in advice["findings"]):
+    for cause in by_cause(Finding.from_data(finding) for finding in advice["findings"]):
         label = "note" if cause.level == OK else cause.level
         table.append(f"- {label}: {cause.sentence}")
     return {

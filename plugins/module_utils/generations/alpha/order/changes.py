@@ -22,7 +22,6 @@ from ....cluster.placement import vanished
 from ....cluster.plan import Plan, Step, Want, start_in_turn
 from ....cluster.quorum import majority, needed
 from ....cluster.refusals import (
-    ASK_STATUS,
     FOREIGN,
     SMALLEST,
     Refused,
@@ -49,7 +48,7 @@ OF_OUTDATED_NODES = {"grow", "no_order", "no_margin", "no_majority"}
 OF_OUTDATED_NODES |= {"only_copy", "not_in_inventory"}
 WITH_DOWNTIME = (
     "The playbook full_restart removes the members with the same options, but stops every slice."
-    f" Without a downtime, the cluster first needs its other members. {ASK_STATUS}"
+    " Without a downtime, the cluster first needs its other members."
 )
 
 
@@ -164,7 +163,7 @@ def _no_margin(cluster: Situation) -> list[Finding]:
     (refusal,) = found(no_margin=True)
     if not cluster.want.remove or len(cluster.staying) < SMALLEST:
         return [refusal]
-    return [replace(refusal, sentence=refusal.sentence.replace(ASK_STATUS, WITH_DOWNTIME))]
+    return [replace(refusal, problem=f"{refusal.problem} {WITH_DOWNTIME}")]
 
 
 def _with_reasons(cluster: Situation, steps: Sequence[Step], leader: str) -> list[Step]:
