@@ -169,7 +169,7 @@ class LockedText:
     casefold = __iter__ = __str__
 
 
-@pytest.mark.parametrize("name", ["aether_api_key", "aether_cluster_secret", "aether_heap"])
+@pytest.mark.parametrize("name", ["aether_api_key", "aether_config", "aether_heap"])
 def test_an_encrypted_variable_without_its_password_is_named(name):
     given = {name: LockedText()}
     assert corrected(given) == {}
