@@ -16,20 +16,16 @@ from typing import NamedTuple
 HEAD = """# Results on real nodes
 
 `bin/test real` runs the playbooks on sandbox hosts with a real `aether-node.jar`, and writes this
-page. A row is the latest series of a playbook under one condition, with its failed runs. All hosts
-share two cores, so the seconds are an upper limit. Nodes are of the April candidate, unless a row
-names another version. **No playbook has run on a real node of 1.0.0-rc4.**
-
-Not every row is measured again for a release, so compare its date with that of your version.
+page. A row is the latest series of a playbook, with its failed runs. All hosts share two cores, so
+the seconds are an upper limit. Nodes are of the April candidate, unless a row names another version.
 
 * *succeeded*: the playbook ended without an error, and met the limits above its table. Every member
   has the right peer list and the state from before, and runs the slices that it shows.
 * *seconds*: the median and the slowest run. Without a playbook, until the cluster is whole again.
-* *failed requests*: of all runs together. A client sends 10 requests a second through
+* *failed requests*: of all runs together. A client sends requests through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
-  playbook: 10 to 100 s with `aether_slice_instances`, else 1 to 2 min with topics or `ecommerce`.
-  Then each route and topic is tried on each member. These failures count, too, but a member is
-  broken only if it fails in three rounds, because single requests hang without any change.
+  playbook, and then each route and topic is tried on each member. These failures count, too, but a
+  member is broken only if it fails in three rounds, because single requests hang without any change.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *never arrived*: the same for all stored orders, also for those whose request failed.
 * *repeated*: orders and messages that were written twice,
@@ -38,7 +34,28 @@ Not every row is measured again for a release, so compare its date with that of 
 * *--processors*: how many each node counts, else two. A node takes the load of the whole machine
   for its own. With two, the autoscaler adds instances. With eight, it can also scale down.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
-  `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.
+"""
+EVER_RUN = """## What has run on real nodes?
+
+Each of these has succeeded on the April candidate, but not all with the present code of the
+collection. `uninstall` has not run, and of `monitoring` only the exporter and the alert rules have.
+
+| subject | what has run |
+|---|---|
+| `site`, `add_node` | Growth from 3 to 5, 5 to 7 and 9 to 15, also under overload, killed and resumed, behind a bastion, and on hardened hosts. Forming, growing, restarting and shrinking also ran on 1.0.0-alpha. |
+| `remove_node` | From 5 to 3, also with the leader, killed and resumed, and with a power cut. |
+| `rolling_restart`, `rolling_reboot` | Three and five members, also killed during a drain. |
+| `upgrade` | To another build, and the rollback of one that never gets ready. With three members and four slices, it missed our limit for failed requests, because [two members cannot be drained](product.md#why-one-of-three-members-cannot-always-be-drained). |
+| `replace_node` | A dead member of three and of five, at a new address, and with a new id. |
+| `recover` | After two of three and four of seven hosts were lost, also interrupted. |
+| `full_restart`, `save_state`, `restore_state` | With a database, with control characters in overrides, and the rollback of a JAR that never forms a cluster. |
+| `deploy`, `undeploy`, `scale_slices` | New versions, a second application, a slice of 30 MB, a slice that cannot start, and a protected route. |
+| `migrations` | A migration that hangs on a lock in PostgreSQL. |
+| `switchover` | From 3 to 5, to a new application version and to a new Aether version, a version that cannot start, and a rollback. |
+| `adopt`, `rehearse`, `capacity` | Three members that were installed by hand, and the figures and alerts against a real Prometheus. |
+| Roles and modules | README's three roles, and `aether_node` as a restart handler. |
+| Keepers | Power cuts, a frozen leader, full heaps, erased routes and lost subscriptions. |
+| Access | API keys with the role OPERATOR, and the packet filter through an upgrade of the collection, a growth, a replacement and a recovery. |
 """
 # A table leaves out a column in which every row has this value.
 COLUMNS = {
@@ -88,7 +105,7 @@ QUESTIONS = (
     Question(
         "Does scaling out add capacity, and keep it meanwhile?",
         "^busy: ",
-        "With README's settings. Beside `shop`, the slice `work` runs. Each of its instances\n"
+        "With `aether_slice_instances`. Beside `shop`, the slice `work` runs. Each of its instances\n"
         "serves 10 requests a second, and rejects one that would wait for 2 s. So 24 a second\n"
         "are 80 % of what three members can serve, and 36 are too many. `shop` gets 5 orders a\n"
         "second. At 24 a second, no request may be rejected for overload,\n"
@@ -102,7 +119,7 @@ QUESTIONS = (
     Question(
         "Does the application stay whole when a calm cluster changes?",
         "^calm: ",
-        "With README's settings, and the same slices. `work` gets 12 requests a second, and\n"
+        "With `aether_slice_instances`, and the same slices. `work` gets 12 requests a second, and\n"
         "`shop` 5 orders. At most 5 requests may fail in a playbook, and at most 0.1 % of the\n"
         "messages may be lost. Every member must be drained before it stops, and each slice must\n"
         "end with 3 instances. The client continues for three minutes after a removal, and\n"
@@ -119,7 +136,7 @@ QUESTIONS = (
     Question(
         "Do other changes keep the capacity?",
         "under load: ",
-        "With `aether_graceful`. An instance of `work` serves 10 requests a second, and rejects\n"
+        "An instance of `work` serves 10 requests a second, and rejects\n"
         "one that would wait for 2 s. Its blueprint has 3 instances. At most 2 requests may fail\n"
         "for each member that stops. At the end, every instance must get its share.",
     ),
@@ -136,7 +153,7 @@ QUESTIONS = (
     Question(
         "Does the scaling runbook keep the application up?",
         "^runbook: ",
-        "With `aether_graceful`. All instances must run at the end, and no slice may go below\n"
+        "All instances must run at the end, and no slice may go below\n"
         "two. At most 2 requests may fail for each member that stops, and at most 0.3 % of the\n"
         "messages may be lost.",
     ),
@@ -167,7 +184,7 @@ QUESTIONS = (
     Question(
         "Does every message arrive?",
         WITH_TOPICS,
-        "With `aether_graceful`, and 3 instances of each slice. At most 2 requests may fail for\n"
+        "Each slice has 3 instances. At most 2 requests may fail for\n"
         "each member that stops. No message may be lost, except in a `deploy` that announces it,\n"
         "or in random series for 30 s after the autoscaler unloads.",
     ),
@@ -180,13 +197,13 @@ QUESTIONS = (
     Question(
         "Does every route stay reachable?",
         "two slices in turn|second application|of all slices|random playbooks",
-        "Five members with `aether_graceful`, and 3 instances of each slice. No request may fail\n"
+        "Five members, and 3 instances of each slice. No request may fail\n"
         "after a playbook. A second application may disturb the first for 5 s.",
     ),
     Question(
         "What do clients see of other graceful changes?",
         "with keepers|`/ready`",
-        "With `aether_graceful: true`. At most 2 requests may fail for each member that stops.",
+        "At most 2 requests may fail for each member that stops.",
     ),
     Question("Do large clusters and large JARs work?", r"(: |-> )(9|1\d)\b| MB"),
     Question("Are bad versions rolled back?", "never|cannot start|undone|a release that"),
@@ -243,7 +260,7 @@ def rows_of(table: Path) -> dict[tuple, list[str]]:
     """Read the rows of a page that was written before."""
     text = table.read_text(encoding="utf-8") if table.exists() else ""
     rows = {}
-    for section in text.split("\n## ")[1:]:
+    for section in text.removesuffix(EVER_RUN).split("\n## ")[1:]:
         shared = re.findall(rf"^{SHARED}(.*)\.$", section, re.M)
         heads, *lines = (line.split(" | ") for line in re.findall(r"^\| (.*) \|$", section, re.M))
         for cells in lines:
@@ -287,7 +304,7 @@ def page(rows: Mapping[tuple, Sequence[str]]) -> str:
         if text:
             parts.append(text)
         parts.append(markdown_table(answers))
-    return "\n".join(parts)
+    return "\n".join([*parts, EVER_RUN])
 
 
 def markdown_table(rows: Sequence[Sequence[str]]) -> str:
