@@ -61,3 +61,11 @@ roles/aether_keeper/tasks/update.yml:
   Update the keepers of the other batches:
     runs: {aether__other_batches: [n2]}
     skips: {aether__other_batches: null}
+
+playbooks/keeper.yml:
+  Say what has changed:
+    runs: {aether_change: null, aether__kept.unreachable: null, aether__kept.start.listening: true}
+    skips:
+      - aether_change: start
+      - aether__kept.unreachable: true
+      - aether__kept.start.listening: false
