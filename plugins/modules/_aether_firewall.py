@@ -47,7 +47,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = "# Private."
+EXAMPLES = "\n# Private.\n"
 
 from ..module_utils.operations.members import firewall
 from ..module_utils.run_operation import run_module

@@ -31,7 +31,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = "# Private."
+EXAMPLES = "\n# Private.\n"
 
 RETURN = r"""
 start:

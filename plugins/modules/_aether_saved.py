@@ -26,7 +26,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = "# Private."
+EXAMPLES = "\n# Private.\n"
 
 from ..module_utils.operations.state import saved_change as saved
 from ..module_utils.run_operation import run_module

@@ -127,7 +127,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = "# Private."
+EXAMPLES = "\n# Private.\n"
 
 import os
 import time

@@ -262,7 +262,7 @@ attributes:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = "# Private."
+EXAMPLES = "\n# Private.\n"
 
 import os
 from pathlib import Path

@@ -88,7 +88,7 @@ extends_documentation_fragment:
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
-EXAMPLES = "# Private."
+EXAMPLES = "\n# Private.\n"
 
 import os
 from typing import Any
