@@ -18,6 +18,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.cluster.count_rule import VARIABLE as COUNTS
+from ..module_utils.host.config.configuration import past_limits
 from ..module_utils.operations.members.steps import UPGRADES
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
@@ -160,7 +161,10 @@ class ActionModule(ActionBase):
         if self._change in UPGRADES and (refusal := refusal_of_change(self._change, hosts)):
             yield refusal
         for variables in hosts if self._needs_all else ():
-            self._warnings += NodeFiles(variables).configuration.remarks
+            files = NodeFiles(variables)
+            for sentence in past_limits(files.wanted):
+                yield with_code(f"No changes were made. {sentence}", "bad_inventory")
+            self._warnings += files.configuration.remarks
         first = hosts[0]
         if not self._only_reads and first.get("aether_report_dir"):  # for the callback
             folder = os.path.abspath(os.path.expanduser(first["aether_report_dir"]))

@@ -9,10 +9,13 @@ from __future__ import annotations
 import os
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
+from pathlib import Path
 from typing import Any
 
-from ...module_utils.basics.errors import with_code
+from ...module_utils.basics.errors import AetherError, with_code
+from ...module_utils.cluster.blueprints import Floor
 from ...module_utils.host.system.writable import why_no_file
+from ...module_utils.operations.applications.build import read_build
 from ..ansible_compat.variables import raw_variables
 from ..run_state import HostResults
 from .cluster import Inventory
@@ -41,12 +44,26 @@ def wrong_files(
             is_here = ":" not in path and not inventory.variable("aether_via")
             folder = here.get("playbook_dir") or ""
             places = [os.path.join(place, path) for place in ("", folder, folder + "/files")]
-            if is_here and not any(map(os.path.isfile, places)):
+            source = next(filter(os.path.isfile, places), None)
+            if is_here and not source:
                 text = "No changes were made. The controller has no file %s. Correct %s."
                 yield with_code(text % (path, name), "bad_input")
+            elif is_here and source and "deploy" in plays:
+                yield from wrong_build(Path(source), here)
         elif path and why_not_written(path):
             text = "No changes were made. %s is %s, and the controller cannot write that file: %s"
             yield with_code(text % (name, path, why_not_written(path)), "bad_input")
+
+
+def wrong_build(source: Path, here: HostVariables) -> Iterator[str]:
+    """Refuse a blueprint or a JAR that no cluster could run, before the hosts are locked."""
+    if here.get("aether_release_file"):  # the playbook has to write the refusal there
+        return
+    folders = [Path(os.path.expanduser(folder)) for folder in here.get("aether_jars") or ()]
+    try:
+        read_build(source, folders or [source.parent], Floor)
+    except AetherError as error:
+        yield with_code(str(error), error.kind)
 
 
 def missing_task_files(inventory: Inventory) -> Iterator[str]:

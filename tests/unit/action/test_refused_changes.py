@@ -11,12 +11,18 @@ from ansible.errors import AnsibleError
 from ansible.template import trust_as_template
 from ansible_collections.pragmatica.aether.plugins.action import _aether_inventory_check
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.limits import CONFIG_SIZE
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.controller_files import (
+    wrong_files,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     HostVariables,
     value_of,
 )
+from support.files.large_inputs import DEPLOYMENTS
 from support.plays.checked_commands import HostVars, checked
+from support.plays.command_inventories import inventory_of
 from support.plays.windows import CLOSED, OPEN
 
 
@@ -99,6 +105,23 @@ def test_a_blueprint_that_is_missing_is_refused_before_the_lock_is_taken(tmp_pat
     )
     assert "failed" not in checked(play={"aether_blueprint": "org.example:shop:1.0.0"})
     assert "failed" not in checked(aether_blueprint="shop.toml")  # of the inventory
+
+
+@pytest.mark.parametrize("name", DEPLOYMENTS)
+def test_a_build_past_a_limit_is_refused_before_the_lock_is_taken(tmp_path, name):
+    limit, make = DEPLOYMENTS[name]
+    given = {"aether_blueprint": str(make(tmp_path))}
+    (refusal,) = wrong_files(inventory_of(given), ["deploy"], {}.get)
+    assert limit.exceeded in refusal
+    assert refusal.endswith("[bad_input]")
+
+    given["aether_release_file"] = str(tmp_path / "release.json")  # deploy writes the refusal there
+    assert list(wrong_files(inventory_of(given), ["deploy"], {}.get)) == []
+
+
+def test_a_configuration_past_a_limit_is_refused_before_the_lock_is_taken():
+    refused = checked(aether_host_config={"app": {"text": "x" * CONFIG_SIZE.most}})
+    assert CONFIG_SIZE.exceeded in refused["msg"]
 
 
 def test_an_address_that_leads_every_host_to_itself():

@@ -121,6 +121,15 @@ class Configuration(NamedTuple):
     remarks: list[str]
 
 
+def past_limits(wanted: Tree) -> Iterator[str]:
+    """Yield a sentence for each limit that ``aether_config`` exceeds."""
+    given = dict(values(wanted))
+    if len(given) > SETTINGS.most:
+        yield f"aether_config {SETTINGS.exceeded}."
+    if len(json.dumps(given, default=str)) > CONFIG_SIZE.most:
+        yield f"aether_config {CONFIG_SIZE.exceeded}."
+
+
 def configure(  # pylint: disable=dangerous-default-value
     own: Tree,
     wanted: Tree,
@@ -138,11 +147,7 @@ def configure(  # pylint: disable=dangerous-default-value
     :param instead: what ``aether_config`` may not have, as OWN.
     :param is_rc4: leave out the rules about sections of slices, known only of earlier releases.
     """
-    given, errors, remarks = dict(values(wanted)), [], []
-    if len(given) > SETTINGS.most:
-        errors.append(f"aether_config {SETTINGS.exceeded}.")
-    if len(json.dumps(given, default=str)) > CONFIG_SIZE.most:
-        errors.append(f"aether_config {CONFIG_SIZE.exceeded}.")
+    given, errors, remarks = dict(values(wanted)), list(past_limits(wanted)), []
     for name, value in given.items():
         error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
         if error:
