@@ -168,3 +168,8 @@ def play_for(code: str, generation: str = "", in_standby: bool = False) -> str:
     if generation == RC4 and remedy.on_rc4 is not None:
         return remedy.on_rc4
     return remedy.play
+
+
+def command_for(play: str, start: str) -> str:
+    """Return the line that runs a play. ``start``: ansible-playbook with the options of this run."""
+    return f"{start} pragmatica.aether.{play}"

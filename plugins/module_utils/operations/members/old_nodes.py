@@ -20,7 +20,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.model import View
 from ...cluster.plan import Want
-from ...cluster.remedies import play_for
+from ...cluster.remedies import command_for, play_for
 from ..session import Session
 from ..status.attention import ToFix
 from ..status.lost_members import added_later
@@ -67,7 +67,11 @@ def old_nodes(look: Look, hosts: Sequence[Host], answering: Collection[str] = ()
 
 
 def running_elsewhere(
-    look: Look, hosts: Sequence[Host], want: Want, at_former_addresses: Sequence[View] = ()
+    session: Session,
+    look: Look,
+    hosts: Sequence[Host],
+    want: Want,
+    at_former_addresses: Sequence[View] = (),
 ) -> list[Finding]:
     """Refuse a change beside such members, unless it stops the old node itself."""
     answering = [view.id for view in at_former_addresses if view.answers]
@@ -80,8 +84,9 @@ def running_elsewhere(
     if not nodes or (want.to_fence and nodes == [want.replace]):
         return []
     advice = way_to_move(nodes, look, hosts)
-    command = play_for(advice.code).format(**advice.values)
-    return [Finding("still_alive", f"{advice.sentence} Then run {command}.")]
+    play = play_for(advice.code).format(**advice.values)
+    command = command_for(play, session.params["command"])
+    return [Finding("still_alive", advice.sentence, remedy="Then run:", commands=(command,))]
 
 
 def way_to_move(nodes: Sequence[str], look: Look, hosts: Sequence[Host]) -> ToFix:

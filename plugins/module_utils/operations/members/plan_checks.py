@@ -20,6 +20,7 @@ from ...cluster.migrations import still_migrating
 from ...cluster.model import View
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
+from ...cluster.remedies import command_for
 from ...cluster.report import short
 from ...cluster.symptoms import wrong_identity
 from ...host.installed.belonging import names_one_of
@@ -201,5 +202,5 @@ def without_place(look: Look, leaving: Sequence[str], command: str) -> list[Find
         " aether_slice_instances, or scale down first:"
     )
     plays = [SCALE_SLICE.format(artifact, left) for artifact in crowded]
-    commands = tuple(f"{command} pragmatica.aether.{play}" for play in plays)
+    commands = tuple(command_for(play, command) for play in plays)
     return [Finding("no_place", sentence, commands=commands)]

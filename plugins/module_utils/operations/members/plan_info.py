@@ -252,7 +252,7 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         stopped = {*want.hung, *generation.members.staying_down(ended)}
         running = [host for host in hosts if host.id not in stopped]
         refusals = [*order.refusals, *silent(running, look, order)]
-        refusals += running_elsewhere(look, hosts, want) if order.steps else []
+        refusals += running_elsewhere(session, look, hosts, want) if order.steps else []
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
         polls.append(Ordered(look, order, refusals, began, generation))

@@ -19,6 +19,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Want
 from ...cluster.refusals import ASK_STATUS
+from ...cluster.remedies import command_for
 from ..session import Session
 from ..status.attention import with_remedies
 from .comparison import former_addresses
@@ -57,8 +58,9 @@ def member_refusals(
     is_refused = bool(refusals) or (not order.anew and _takes_over_a_member(look, hosts))
     causes = wrong_identities(look, hosts) if is_refused else []
     effects = misleading_codes(look, hosts)
-    if not causes and (causes := running_elsewhere(look, hosts, want, at_former_addresses)):
-        effects = OF_OLD_NODES
+    if not causes:
+        causes = running_elsewhere(session, look, hosts, want, at_former_addresses)
+        effects = OF_OLD_NODES if causes else effects
     others = [refusal for refusal in refusals if refusal.code not in effects]
     return [*causes, *_with_advice(session, look, want, hosts, others), *twice]
 
@@ -129,6 +131,6 @@ def _advice_of_status(
     findings = []
     for play in dict.fromkeys(entry.play for entry in advised):
         sentences = once_each((one.sentence for one in advised if one.play == play), look.ids)
-        commands = (f"{session.params['command']} pragmatica.aether.{play}",) if play else ()
+        commands = (command_for(play, session.params["command"]),) if play else ()
         findings.append(Finding(code, "", remedy=" ".join(sentences), commands=commands))
     return findings

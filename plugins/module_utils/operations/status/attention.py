@@ -18,7 +18,7 @@ from ...cluster.extra_instances import Extra, describe
 from ...cluster.failures import Event
 from ...cluster.look import Look
 from ...cluster.placement import given_up, not_activated, unsettled
-from ...cluster.remedies import play_for
+from ...cluster.remedies import command_for, play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...cluster.routes import Routing
 from ...cluster.shared_routes import describe_shared_routes
@@ -257,7 +257,7 @@ def attention_lines(
         sentences = once_each((entry.sentence for entry in found if entry.play == play), nodes)
         lines += [line for sentence in sentences for line in _item(sentence)]
         if play:
-            lines.append(f"    {command} pragmatica.aether.{play}")
+            lines.append(f"    {command_for(play, command)}")
         elif any(entry.code not in NO_DEAD_END for entry in found if not entry.play):
             lines.append(f"    {NO_REMEDY}")
     return lines

@@ -19,6 +19,7 @@ from ...cluster.host import Host, read_hosts
 from ...cluster.load import Load, Machine, milliseconds
 from ...cluster.look import Look
 from ...cluster.refusals import MOST
+from ...cluster.remedies import command_for
 from ...cluster.report import columns
 from ...cluster.sizing import PROFILES
 from ...cluster.slice_load import SliceLoad, slice_loads
@@ -119,7 +120,7 @@ def _what_to_type(
     ]
     if ADD_NODE in advice["plays"]:
         lines += [LIMITS_OF_MORE, "Add the new hosts to the inventory, and run:"]
-    lines += [f"    {command} pragmatica.aether.{play}" for play in advice["plays"]]
+    lines += [f"    {command_for(play, command)}" for play in advice["plays"]]
     return [*lines, KEEP_COUNTS] if advice["instances"] else lines
 
 
