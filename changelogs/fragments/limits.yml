@@ -5,6 +5,7 @@ breaking_changes:
 bugfixes:
   - A large blueprint, or too many or too large settings, no longer block all later deployments and saves. They are refused before the
     first write.
+  - deploy - a blueprint or a JAR that cannot be used is refused before any host is locked, unless ``aether_release_file`` is set.
   - A blueprint in a JAR is no longer cut at 1 MiB.
   - The collection no longer changes text inside the strings and comments of a blueprint when it writes a version, an id or a count.
   - JARs are no longer read into memory, so a controller with 1 GB replaces a slice of 500 MB.

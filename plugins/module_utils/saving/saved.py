@@ -145,7 +145,7 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
 
 
 def read(path: str, is_new: bool = False) -> Saved:
-    """Read a saved state and verify its files. ``is_new``: ``finish`` has just read them.
+    """Read a saved state and verify its files. ``is_new``: leave out the checksums.
 
     Raises AetherError: ``incomplete`` if a file is missing or changed, ``newer_release``.
     """

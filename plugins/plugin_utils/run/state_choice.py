@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from dataclasses import asdict, replace
 from typing import NamedTuple
@@ -14,7 +15,7 @@ from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.cluster.host import Host
 from ...module_utils.cluster.refusals import found
 from ...module_utils.host.states.state_reports import slices_in
-from ...module_utils.saving import restoring
+from ...module_utils.saving import restoring, saved
 from ...module_utils.saving.host_states import HostStates
 from ...module_utils.saving.restart_journal import OPTIONS, PLAYBOOKS, RestartRun, interrupted_run
 from ...module_utils.saving.restoring import HOST, PATH, Restoring
@@ -86,6 +87,9 @@ def on_request(states: HostStates, _run: RunState, variables: Variables) -> Data
     if host and not path:
         sentence = f"No changes were made. Also name the state on {host}: -e {PATH}=DIRECTORY."
         raise AetherError("no_saved_state", sentence)
+    folder = os.path.abspath(os.path.expanduser(path))
+    if path and not (host or variables.get("aether_via")) and os.path.isdir(folder):
+        saved.read(folder, is_new=True)  # refuses before the lock; the restore reads the checksums
     return asdict(Restoring(host, path) if path else restoring.for_restore_state(states))
 
 

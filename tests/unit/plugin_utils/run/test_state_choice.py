@@ -4,8 +4,12 @@
 
 """What site, recover, full_restart, restore_state, save_state and status do with saved states."""
 
+import shutil
+from pathlib import Path
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.limits import STATE_FILE
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import lost_states
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
     ToFix,
@@ -14,8 +18,10 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import state
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 from support.clusters.builders import cluster, gone
+from support.files.large_inputs import sparse
 from support.files.saved_states import SILENT, THREE, hosts_with, state
 
+STORED = Path(__file__).parents[3] / "stored/latest/keeper"
 OLD = state(5, cart=1)
 NEW = state(6, cart=2)
 FOREIGN = state(500, cart=9, epoch="z")
@@ -256,6 +262,21 @@ def test_restore_state_takes_the_state_that_is_named():
     named = {"aether_state_host": "n3", "aether_state_path": OLD.path}
     chosen = state_choice.on_request(hosts_with(**ONE_COPY), None, named)
     assert (chosen["host"], chosen["path"]) == ("n3", OLD.path)
+
+
+def test_a_state_on_the_controller_is_refused_before_the_lock_is_taken(tmp_path):
+    sparse(tmp_path / "manifest.json", STATE_FILE.most + 1)
+    named = {"aether_state_path": str(tmp_path)}
+    with pytest.raises(AetherError, match=STATE_FILE.exceeded):
+        state_choice.on_request(hosts_with(**ONE_COPY), None, named)
+    on_a_host = {**named, "aether_state_host": "n3"}
+    assert state_choice.on_request(hosts_with(**ONE_COPY), None, on_a_host)["path"] == str(tmp_path)
+
+
+def test_the_folder_of_all_backups_is_refused_with_the_name_of_the_newest(tmp_path):
+    shutil.copytree(STORED, tmp_path / "monday")
+    with pytest.raises(AetherError, match=f"The newest is '{tmp_path}/monday'"):
+        state_choice.on_request(hosts_with(**ONE_COPY), None, {"aether_state_path": str(tmp_path)})
 
 
 def test_a_backup_reports_no_loss_without_keepers_or_without_members():
