@@ -171,5 +171,5 @@ def play_for(code: str, generation: str = "", in_standby: bool = False) -> str:
 
 
 def command_for(play: str, start: str) -> str:
-    """Return the line that runs a play. ``start``: ansible-playbook with the options of this run."""
+    """Return the line that runs a play. ``start``: ansible-playbook with this run's options."""
     return f"{start} pragmatica.aether.{play}"

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from ...basics.errors import with_code
@@ -112,5 +113,6 @@ def _not_compared(hosts: Sequence[Host]) -> list[Finding]:
 
 def _note(session: Session, finding: Finding) -> str:
     play = play_for(finding.code, session.generation.name)
-    advice = "" if play in finding.sentence else " Run %s." % play
-    return with_code(finding.sentence + advice, finding.code)
+    if play and not finding.remedy:
+        finding = replace(finding, remedy=f"Run {play}.")
+    return with_code(finding.sentence, finding.code)

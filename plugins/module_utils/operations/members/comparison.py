@@ -175,10 +175,13 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
     if all(secrets) and len(secrets) > 1:
         text = (
             "the node runs with another aether_cluster_secret than the inventory has, and nodes"
-            " with different secrets cannot connect. Only full_restart changes it, with a downtime."
-            " A switchover to a second cluster has none."
+            " with different secrets cannot connect."
         )
-        yield Finding("other_secret", text, node=node)
+        remedy = (
+            "Only full_restart changes it, with a downtime. A switchover to a second cluster has"
+            " none."
+        )
+        yield Finding("other_secret", text, node=node, remedy=remedy)
     answers = any(view.id == node for view in look.answering)
     if wanted.has_keys and answers and is_api_open(session, node):
         text = (
@@ -235,11 +238,13 @@ def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
     release, named = release_of(host), host.wanted_release
     others = {release_of(other) for other in hosts if other.state.active} - {"", release}
     if release and named not in ("", release):
-        text = "the build is %s, and the inventory names %s. The playbook upgrade installs it."
-        yield Finding("other_release", text % (release, named), node=host.id)
+        text = f"the build is {release}, and the inventory names {named}."
+        remedy = "The playbook upgrade installs it."
+        yield Finding("other_release", text, node=host.id, remedy=remedy)
     elif release and others and not named:
-        text = "the build is %s, and others run %s. Set aether_jar to the right one, for upgrade."
-        yield Finding("other_release", text % (release, ", ".join(sorted(others))), node=host.id)
+        text = f"the build is {release}, and others run {', '.join(sorted(others))}."
+        remedy = "Set aether_jar to the right one, for upgrade."
+        yield Finding("other_release", text, node=host.id, remedy=remedy)
 
 
 def listed(host: Host) -> list[str]:
