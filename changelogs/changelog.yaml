@@ -131,8 +131,7 @@ releases:
       - On real nodes of the April candidate, one of two growths, one of two removals
         and one of two recoveries missed a limit of our test. The growth failed 9
         requests and lost 0.11 % of the messages, the removal had to lower two counts
-        twice, and the recovery left a slice with one instance too few. ``docs/real.md``
-        has these figures, and those of older runs that have not been repeated.
+        twice, and the recovery left a slice with one instance too few.
       - On the April builds, an upgrade of three members that each run every slice
         may have to stop two of them without a drain. The plan names them. In two
         runs on real nodes, 25 and 27 requests failed, where our limit is 5. Use ``switchover``

@@ -17,7 +17,7 @@ HEAD = """# Results on real nodes
 
 `bin/test real` runs the playbooks on sandbox hosts with a real `aether-node.jar`, and writes this
 page. A row is the latest series of a playbook, with its failed runs. All hosts share two cores, so
-the seconds are an upper limit. Nodes are of the April candidate, unless a row names another version.
+the seconds are an upper limit. Nodes are of the April candidate, unless a row names another build.
 
 * *succeeded*: the playbook ended without an error, and met the limits above its table. Every member
   has the right peer list and the state from before, and runs the slices that it shows.
@@ -25,7 +25,7 @@ the seconds are an upper limit. Nodes are of the April candidate, unless a row n
 * *failed requests*: of all runs together. A client sends requests through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
   playbook, and then each route and topic is tried on each member. These failures count, too, but a
-  member is broken only if it fails in three rounds, because single requests hang without any change.
+  member is broken only if it fails in three rounds, because single requests hang at any time.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *never arrived*: the same for all stored orders, also for those whose request failed.
 * *repeated*: orders and messages that were written twice,
@@ -56,7 +56,7 @@ collection. `uninstall` has not run, and of `monitoring` only the exporter and t
 | Roles and modules | README's three roles, and `aether_node` as a restart handler. |
 | Keepers | Power cuts, a frozen leader, full heaps, erased routes and lost subscriptions. |
 | Access | API keys with the role OPERATOR, and the packet filter through an upgrade of the collection, a growth, a replacement and a recovery. |
-"""
+"""  # noqa: E501
 # A table leaves out a column in which every row has this value.
 COLUMNS = {
     "playbook": "-",
@@ -105,7 +105,7 @@ QUESTIONS = (
     Question(
         "Does scaling out add capacity, and keep it meanwhile?",
         "^busy: ",
-        "With `aether_slice_instances`. Beside `shop`, the slice `work` runs. Each of its instances\n"
+        "With `aether_slice_instances`. Beside `shop`, the slice `work` runs. Each instance\n"
         "serves 10 requests a second, and rejects one that would wait for 2 s. So 24 a second\n"
         "are 80 % of what three members can serve, and 36 are too many. `shop` gets 5 orders a\n"
         "second. At 24 a second, no request may be rejected for overload,\n"
@@ -119,7 +119,7 @@ QUESTIONS = (
     Question(
         "Does the application stay whole when a calm cluster changes?",
         "^calm: ",
-        "With `aether_slice_instances`, and the same slices. `work` gets 12 requests a second, and\n"
+        "With `aether_slice_instances` and the same slices. `work` gets 12 requests a second, and\n"
         "`shop` 5 orders. At most 5 requests may fail in a playbook, and at most 0.1 % of the\n"
         "messages may be lost. Every member must be drained before it stops, and each slice must\n"
         "end with 3 instances. The client continues for three minutes after a removal, and\n"

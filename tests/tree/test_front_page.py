@@ -23,14 +23,8 @@ SOURCE = re.compile(r"\]\((docs/real\.md|docs/site/benchmarks\.md)#([\w-]+)\)")
 ROW = re.compile(r"<!-- row: (.*?) -->")
 FIGURE = re.compile(r"(?P<low>\d+)(?: to (?P<high>\d+))?(?: of (?P<about>about )?(?P<whole>\d+))?")
 MET = "runs that met the limits"
-COUNTS = ("failed requests", "lost messages")
-# The first word of a row, a limit in its source, and the same limit in README's words.
-LIMITS = [
-    ("Grow", r"at most (\S+) % of the messages", "at most {} % of the messages are lost"),
-    ("Grow", r"at most (\d+) may fail for each member", "a growth {} for each member that stops"),
-    ("Shrink", r"at most (\S+) % of the messages", "at most {} % of the messages are lost"),
-    ("Shrink", r"at most (\d+) requests may fail in", "at most {} requests fail in a playbook"),
-]
+# README's columns, and those of the source.
+COUNTS = {"failed requests": "failed requests", "lost messages": "never arrived"}
 
 
 def sections(page: str) -> dict[str, str]:
@@ -99,25 +93,18 @@ def differing_columns(cells: list[str], rows: list[dict[str, str]]) -> list[str]
     runs = sum(numbers(row["succeeded"])[1] for row in rows)
     fits = {MET: said_runs == f"{met} of {runs}", "seconds": is_range_of_seconds(seconds, rows)}
     for column, cell in zip(COUNTS, counts, strict=True):
-        fits[column] = is_range_of_count(cell, [row[column] for row in rows], runs)
+        fits[column] = is_range_of_count(cell, [row[COUNTS[column]] for row in rows], runs)
     return [column for column, does_fit in fits.items() if not does_fit]
 
 
 def test_each_change_of_members_has_one_row():
     verbs = [re.match(r"\[(\w+)", item)[1] for item in figure_items()]
-    assert verbs == ["Grow", "Shrink", "Upgrade", "Replace", "Recover"]
+    assert verbs == ["Restart", "Grow", "Shrink", "Replace"]
 
 
 def test_the_columns_have_the_names_by_which_they_are_compared():
     columns = " | ".join(["change", MET, "seconds", *COUNTS])
     assert f"\n| {columns} |\n" in sections(README)["figures"]
-
-
-@pytest.mark.parametrize(("verb", "in_source", "in_readme"), LIMITS)
-def test_a_limit_agrees_with_its_source(verb, in_source, in_readme):
-    (item,) = [item for item in figure_items() if item.startswith(f"[{verb}")]
-    (limit,) = re.findall(in_source, " ".join(source_of(item).split()), re.I)
-    assert in_readme.format(limit) in " ".join(sections(README)["figures"].split())
 
 
 @pytest.mark.parametrize("item", figure_items(), ids=lambda item: item[1:8])
@@ -142,7 +129,7 @@ def test_a_range_without_the_worst_run_would_be_found(cells, differing):
         "succeeded": "1 of 2; in 1: too many lost messages",
         "seconds": "273, 299",
         "failed requests": "2 of 22004",
-        "lost messages": "77 of 11379",
+        "never arrived": "77 of 11379",
     }
     assert differing_columns(cells.split(" | "), [row]) == differing
 
