@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import importlib.util
-import shutil
 import sys
 from pathlib import Path
 
@@ -130,8 +129,7 @@ def test_page_is_as_the_code_writes_it():
 
 @pytest.mark.parametrize("variable", ["", "aether_graceful=false, "])
 def test_rows_with_topics_replace_no_others(tmp_path, variable):
-    page = Path(shutil.copy(PAGE, tmp_path))
-    older = [row for row in results.rows_of(page).values() if results.WITH_TOPICS not in row[2]]
+    page = tmp_path / "real.md"
     series = results.Results(tmp_path / "results.jsonl", page)
     record = {
         "what": "`rolling_restart`: 5",
@@ -145,11 +143,11 @@ def test_rows_with_topics_replace_no_others(tmp_path, variable):
         "failed_requests": 1,
         "messages": 10,
     }
+    series.add({**record, "conditions": f"{variable}with a database"})
     series.add({**record, "lost_messages": 0})
     series.add({**record, "lost_messages": 3})
-    assert "| 2 of 40 | 3 of 20 | - |" in page.read_text()
-    rows = results.rows_of(page).values()
-    assert [row for row in older if row not in rows] == []
+    assert "| 1 of 20 | - |" in page.read_text()
+    assert "| 2 of 40 | 3 of 20 |" in page.read_text()
 
 
 def test_a_burst_is_told_with_its_step_and_the_decisions_just_before_it():
