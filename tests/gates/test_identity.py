@@ -27,6 +27,7 @@ EXCUSED = {
     ],
     "it needs two clusters, and begins with role aether_lock on both": ["switchover"],
 }
+BLUEPRINT = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "org.example:cart:1.0.0"\n'
 OPTIONS = {
     "deploy": ["aether_blueprint=shop.toml"],
     "migrations": ["aether_migration_retry=database"],
@@ -87,7 +88,7 @@ def test_the_tables_name_only_what_exists():
 @pytest.mark.parametrize("name", CASES)
 def test_swapped_hosts_are_refused(hosts, name):
     swap_addresses(hosts)
-    (hosts.folder / "shop.toml").write_text('id = "org.example:shop:1.0.0"\n')
+    (hosts.folder / "shop.toml").write_text(BLUEPRINT)
     options = [word for option in OPTIONS.get(name, ()) for word in ("-e", option)]
     is_role = name.startswith("aether_")
     assert_refused(hosts, [play(name)] if is_role else f"pragmatica.aether.{name}", *options)

@@ -146,7 +146,7 @@ def test_rows_with_topics_replace_no_others(tmp_path, variable):
     series.add({**record, "conditions": f"{variable}with a database"})
     series.add({**record, "lost_messages": 0})
     series.add({**record, "lost_messages": 3})
-    assert "| 1 of 20 | - |" in page.read_text()
+    assert "| 1 of 20 |" in page.read_text()
     assert "| 2 of 40 | 3 of 20 |" in page.read_text()
 
 

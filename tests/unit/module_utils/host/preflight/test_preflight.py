@@ -467,7 +467,8 @@ def test_a_listener_tells_its_own_host_who_was_heard(ports):
     look(ports, listen=20, askers=2)
     probe(with_gossip(ports), "n2")
     own = call("_aether_reach_info", me="n1", targets=targets(ports, "n1"))["probes"]
-    assert own[0]["detail"].split() == ["n2"]
+    heard = set(own[0]["detail"].split())
+    assert heard - {"n1"} == {"n2"}  # after a late answer, n1 asks again and has been heard, too
 
 
 @pytest.mark.processes
