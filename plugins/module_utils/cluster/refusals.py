@@ -384,10 +384,10 @@ def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
     members = frozenset[str]().union(*cluster.lists.values())
     dead = [i for i in lost if i in want.remove and i not in cluster.lists]
     down = [i for i in lost if i in members and i not in (*dead, *cluster.lists)]
-    is_down = Finding("unreachable", f"{', '.join(down)} is unreachable.", remedy=ASK_STATUS)
+    host_down = Finding("unreachable", f"{', '.join(down)} is unreachable.", remedy=ASK_STATUS)
     return [
         *found(dead=dead, unreachable=[i for i in lost if i not in (*dead, *down)]),
-        *([is_down] if down else []),
+        *([host_down] if down else []),
         *found(left_out=[i for i in want.limited if i in changed]),
     ]
 

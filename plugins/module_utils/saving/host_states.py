@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..cluster.host import Host
-from ..cluster.remedies import DISCARD, RESTORE
+from ..cluster.remedies import DISCARD, RESTORE, command_for
 from .choice import Candidate, unrestored
 from .layout import folder_name
 from .lineage import address_of
@@ -66,7 +66,7 @@ class HostStates:
 
     def command_line(self, playbook: str) -> str:
         """Return an indented line to copy. ``playbook``: its name and its options."""
-        return f"    {self.command} pragmatica.aether.{playbook}"
+        return f"    {command_for(playbook, self.command)}"
 
     def lines_about_loss(self, lost: Iterable[Candidate]) -> list[str]:
         lines = []

@@ -147,7 +147,9 @@ def configure(  # pylint: disable=dangerous-default-value
     :param instead: what ``aether_config`` may not have, as OWN.
     :param is_rc4: leave out the rules about sections of slices, known only of earlier releases.
     """
-    given, errors, remarks = dict(values(wanted)), list(past_limits(wanted)), []
+    given = dict(values(wanted))
+    errors = list(past_limits(wanted))
+    remarks = []
     for name, value in given.items():
         error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
         if error:

@@ -60,7 +60,8 @@ def member_refusals(
     effects = misleading_codes(look, hosts)
     if not causes:
         causes = running_elsewhere(session, look, hosts, want, at_former_addresses)
-        effects = OF_OLD_NODES if causes else effects
+        if causes:
+            effects = OF_OLD_NODES
     others = [refusal for refusal in refusals if refusal.code not in effects]
     return [*causes, *_with_advice(session, look, want, hosts, others), *twice]
 
