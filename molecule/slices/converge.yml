@@ -5,14 +5,14 @@
 - name: Scale a slice up
   ansible.builtin.import_playbook: ../../playbooks/scale_slices.yml
   vars:
-    artifact: com.example:cart:1.0.0
-    instances: 3
+    aether_artifact: com.example:cart:1.0.0
+    aether_instances: 3
 
 - name: Scale another one down
   ansible.builtin.import_playbook: ../../playbooks/scale_slices.yml
   vars:
-    artifact: com.example:checkout:1.0.0
-    instances: 1
+    aether_artifact: com.example:checkout:1.0.0
+    aether_instances: 1
 
 - name: Show the slices
   ansible.builtin.import_playbook: ../../playbooks/slices.yml

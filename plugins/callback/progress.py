@@ -174,8 +174,9 @@ class CallbackModule(Default):
             self._show(said.get("msg") or [])
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
-        why = reason(parts_of(result)[2])  # the default output removes what the items said
-        is_repetition = why[-1].endswith("[not_switched]")  # of what a step has shown
+        said = parts_of(result)[2]
+        why = reason(said)  # the default output removes what the items said
+        is_repetition = said.get("failure") == {"kind": "not_switched"}  # of what a step has shown
         super().v2_runner_on_failed(result, ignore_errors)
         if not (ignore_errors or is_repetition):
             self._fail(result, "failed", why)

@@ -6,9 +6,16 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """Attributes that every operation shares."""
+    """What every operation shares besides the connection."""
 
     DOCUMENTATION = r"""
+options:
+  names_variables:
+    description:
+      - B(Set by the collection) in its own playbooks and roles. Messages then name their variables, and not the module's options.
+    type: bool
+    default: false
+    version_added: 0.15.0
 attributes:
   check_mode:
     support: full

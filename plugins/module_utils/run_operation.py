@@ -27,6 +27,7 @@ from .api.untrusted import Cleaner
 from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
 from .basics.names import LOOPBACK
+from .basics.option_names import naming
 from .generations.session import Session
 from .operations.ending import end_with_reader
 from .operations.session import Session as BaseSession
@@ -37,6 +38,7 @@ SHUT_OUT = (
     "No member accepts a connection from this machine, and no host can be asked by ssh. If the"
     " nodes run, add this machine's address to aether_management_from, and run site."
 )
+READER_SPEC = {"names_variables": {"type": "bool", "default": False}}
 SHORTEST_SECRET = 6  # as the value of a header
 
 
@@ -53,11 +55,25 @@ def option_rules(operation: Any) -> Data:
     return dict(getattr(operation, "OPTION_RULES", {}))
 
 
-def bad_options(operation: Any, errors: list[str]) -> Data:
+def other_names(operation: Any, params: Options) -> dict[str, str]:
+    """Map each option to its variable in a task of the collection, and else the other way.
+
+    The operation's ``VARIABLES`` has those whose name is not that of the option.
+    """
+    usual = {option: f"aether_{option}" for option in (*CONNECTION_SPEC, *operation.ARGUMENT_SPEC)}
+    variables = {**usual, **getattr(operation, "VARIABLES", {})}
+    if params.get("names_variables"):
+        return variables
+    return {variable: option for option, variable in variables.items()}
+
+
+def bad_options(operation: Any, params: Options, errors: list[str]) -> Data:
     """Make the result of a task whose options Ansible's validation has refused."""
     findings = [error.rstrip(".") + "." for error in errors]
-    message = " ".join([*findings, getattr(operation, "USAGE", "")]).strip()
-    return {**failure(AetherError("bad_input", message, findings=findings)), "failed": True}
+    with naming(other_names(operation, params)):
+        usage = [operation.usage()] if hasattr(operation, "usage") else []
+    error = AetherError("bad_input", " ".join([*findings, *usage]), findings=findings)
+    return {**failure(error), "failed": True}
 
 
 def secrets_to_hide(no_log_values: Iterable[str], options: Options) -> set[str]:
@@ -93,11 +109,12 @@ def run_operation(
     show = (lambda line: brief_progress(shown(line))) if brief_progress else None
     session = None
     try:
-        if not needs_cluster(operation):
-            return dict(operation.run(params, Session))
-        with Session(params, check_mode, show, **more) as session, around(session):
-            result = brief(shown(operation.run(params, session)))
-            return _with_hint({**result, "endpoints": list(map(str, session.endpoints))}, session)
+        with naming(other_names(operation, params)):
+            if not needs_cluster(operation):
+                return dict(operation.run(params, Session))
+            with Session(params, check_mode, show, **more) as session, around(session):
+                result = brief(shown(operation.run(params, session)))
+        return _with_hint({**result, "endpoints": list(map(str, session.endpoints))}, session)
     except AetherError as error:
         return _with_hint({**brief(shown(failure(error))), "failed": True}, session)
 
@@ -116,7 +133,7 @@ def _with_hint(result: Data, session: BaseSession | None) -> Data:
 
 class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
     def __init__(self, operation: Any):
-        spec = dict(operation.ARGUMENT_SPEC)
+        spec = {**READER_SPEC, **operation.ARGUMENT_SPEC}
         for name, option in CONNECTION_SPEC.items():
             spec.setdefault(name, dict(option, fallback=(env_fallback, [environment_name(name)])))
         self._operation = operation
@@ -126,7 +143,7 @@ class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
 
     def fail_json(self, msg: str, **result: Any) -> Any:
         """Give bad options the same code as on the controller."""
-        refusal = bad_options(self._operation, [msg]) if self._is_validating else {}
+        refusal = bad_options(self._operation, self.params, [msg]) if self._is_validating else {}
         super().fail_json(**{"msg": msg, **result, **refusal})
 
     def log(self, msg: str, log_args: Data | None = None) -> None:

@@ -17,6 +17,7 @@ import os
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, closing, nullcontext
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from ansible import constants as C
@@ -34,6 +35,7 @@ from ..module_utils.api.routing import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.operations.session import Session
 from ..module_utils.run_operation import (
+    READER_SPEC,
     bad_options,
     needs_cluster,
     option_rules,
@@ -56,10 +58,10 @@ from .hosts.former_ports import former_ports
 from .inventory.app_access import allows_open_routes
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
-from .inventory.variables import as_list, refusing
+from .inventory.paths import ROOT
+from .inventory.variables import BadInventory, as_list, refusing
 from .plain import plain
 from .report.failure_reasons import reason
-from .report.option_names import for_reader
 from .report.task_results import module_of
 from .report.terminal import fitted
 from .run.lifetime import part_of_run
@@ -127,14 +129,13 @@ class OperationAction(ActionBase):
         inventory = inventory_of(self._task, self._templar, task_vars)
         self._stands_in = HostResults(task_vars).stands_in
         arguments = self._complete(plain(self._task.args), operation, inventory)
+        arguments["names_variables"] = _is_own_task(task_vars)
         outcome = self._run_where_it_belongs(operation, arguments, inventory, task_vars)
         outcome = self.finished(outcome, arguments, inventory)
         result.update(outcome)
         if result.get("not_on_disks"):
             result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
-        spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
-        place = task_vars.get("role_path") or task_vars.get("playbook_dir") or ""
-        return for_reader(result, module, spec, str(place))
+        return result
 
     def _run_where_it_belongs(
         self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
@@ -208,12 +209,14 @@ class OperationAction(ActionBase):
     ) -> Data:
         if needs_cluster(operation) and missing_httpx():
             raise AnsibleActionFail(with_code(missing_httpx(), "no_httpx"))
-        spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
+        spec = {**CONNECTION_SPEC, **READER_SPEC, **operation.ARGUMENT_SPEC}
         checked = ArgumentSpecValidator(spec, **option_rules(operation)).validate(arguments)
         options = checked.validated_parameters
         secrets = secrets_to_hide(secrets_in(checked), options)
         if checked.error_messages:
-            return dict(scrubbed(bad_options(operation, checked.error_messages), secrets))
+            return dict(
+                scrubbed(bad_options(operation, arguments, checked.error_messages), secrets)
+            )
         for option in getattr(operation, "FILE_OPTIONS", ()):  # it may be relative to the play
             if options.get(option) and not os.path.exists(options[option]):
                 options[option] = self._find_needle("files", options[option])
@@ -246,11 +249,10 @@ class OperationAction(ActionBase):
                     folder=C.DEFAULT_LOCAL_TMP,
                     disks=self.disks,
                 )
+        except BadInventory as error:  # an operation reads some variables only on a host's visit
+            outcome = {"failed": True, "msg": str(error), "failure": {"kind": "bad_inventory"}}
         except Exception as error:
             outcome = unexpected(self._task.action, error)
-            # An operation reads some variables only when it visits a host.
-            if isinstance(error, AnsibleError) and str(error).endswith("[bad_inventory]"):
-                outcome = {"failed": True, "msg": str(error), "failure": {"kind": "bad_inventory"}}
         return dict(scrubbed(outcome, secrets))
 
     def _request_printer(self, secrets: set[str]) -> Callable[[str], None] | None:
@@ -287,6 +289,12 @@ class OperationAction(ActionBase):
             return os.path.exists(path) or bool(self._find_needle("files", path))
         except AnsibleError:
             return False
+
+
+def _is_own_task(task_vars: Any) -> bool:
+    """Tell whether the task is in a playbook or a role of the collection."""
+    place = Path(task_vars.get("role_path") or task_vars.get("playbook_dir") or "").resolve()
+    return any(place.is_relative_to(ROOT / own) for own in ("playbooks", "roles"))
 
 
 def kind_of_failure(outcome: Data) -> str:

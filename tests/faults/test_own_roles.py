@@ -179,12 +179,6 @@ def test_a_node_that_the_users_task_has_stopped_is_started(lab, watched):
     assert lab.has_state("n2")
 
 
-def test_plan_and_step_in_one_serial_play(lab, watched):
-    lab.pool.exec("n3", "systemctl", "stop", "aether")
-    result = lab.play(roll(lab, roles=[ROLES + "plan", ROLES + "step"]), THREE)
-    assert (steps(result), locked(lab)) == (["start n3"], [])
-
-
 def test_a_closed_window_ends_well(lab):
     before = started(lab)
     playbook = roll(lab, roles=[], tasks=[{"import_role": {"name": ROLES + "roll"}}])

@@ -31,7 +31,7 @@ class Decision:
 
 DECISIONS = {
     "quorum": Decision(
-        sources=("cluster/quorum.py", "cluster/look.py"),
+        sources=("cluster/quorum.py", "cluster/health.py", "cluster/look.py"),
         tests=("test_quorum.py", "test_look.py"),
     ),
     "order": Decision(

@@ -11,13 +11,14 @@ import sys
 
 from support.files.python_tools import ROOT
 
-QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
+CLUSTER = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster"
 TESTS = [f"tests/unit/module_utils/cluster/test_{name}.py" for name in ("look", "quorum")]
 
 
 def test_the_judgement_of_members_has_95_percent_coverage():
     """This is a run of its own, because to measure all unit tests makes them a fifth slower."""
-    coverage = [f"--cov={QUORUM}", "--cov-report=term-missing", "--cov-fail-under=95"]
+    measured = [f"--cov={CLUSTER}.{name}" for name in ("health", "look")]
+    coverage = [*measured, "--cov-report=term-missing", "--cov-fail-under=95"]
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *TESTS, *coverage]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr

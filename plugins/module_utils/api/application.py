@@ -14,9 +14,11 @@ import re
 import threading
 import time
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any, TypeVar
 
 from ..basics.errors import AetherError
+from ..basics.option_names import named
 from ..cluster.answers import Answered
 from .client import Answer, Client, Endpoint, EndpointTrouble, NoConnection
 from .redaction import query_secrets, quoted_forms, scrubbed, without_credentials, without_query
@@ -36,7 +38,7 @@ def why_no_path(path: str | None) -> str:
     whole = without_credentials(path)  # first, because a URL's password may have a ? in it
     shown = without_query(whole)
     shown += "" if shown == whole else "?..."
-    return f"check_path is {shown!r}. Give only the path, such as /notes/count."
+    return f"{named('aether_check_path')} is {shown!r}. Give only the path, such as /notes/count."
 
 
 def checked_headers(path: str, headers: Mapping[Any, Any]) -> dict[str, str]:
@@ -49,10 +51,10 @@ def checked_headers(path: str, headers: Mapping[Any, Any]) -> dict[str, str]:
         is_plain = isinstance(value, (str, int, float)) and HEADER_VALUE.fullmatch(written)
         if not (is_plain and HEADER_NAME.fullmatch(str(name))):
             text = (
-                "The header %r of check_headers cannot be sent. Give a name without spaces, and a"
+                "The header %r of %s cannot be sent. Give a name without spaces, and a"
                 " number or one line of ASCII text."
             )
-            raise AetherError("bad_input", text % name)
+            raise AetherError("bad_input", text % (name, named("aether_check_headers")))
         found[str(name)] = written
     return found
 
@@ -102,19 +104,24 @@ class Requests:
 def ask_once(client: Client, endpoint: Endpoint, path: str, headers: Mapping[str, str]) -> Answered:
     """Send one request to the application's port of a member."""
     at = time.monotonic()
+    status, trouble = 0, None
     try:
         answer = client.probe(endpoint, "GET", path, headers=headers)
-        problem = "" if answer.status < 400 else _problem(answer)
+        status = answer.status
+        problem = "" if status < 400 else _problem(answer)
         is_conclusive = True
     except EndpointTrouble as error:
-        problem = error.trouble.text
-        is_conclusive = error.trouble.kind in UNANSWERED and not isinstance(error, NoConnection)
+        shown = _without_secrets(error.trouble.problem, path, headers)
+        trouble = replace(error.trouble, problem=shown)
+        problem = trouble.text
+        is_conclusive = trouble.kind in UNANSWERED and not isinstance(error, NoConnection)
     except Exception as error:  # else the thread ends unseen; the text may have a header
         problem = f"nothing, as the request ends with {type(error).__name__}"
         is_conclusive = False
     seconds = time.monotonic() - at
     problem = _without_secrets(problem, path, headers)
-    return Answered(at, endpoint.name or endpoint.url, seconds, problem, is_conclusive)
+    member = endpoint.name or endpoint.url
+    return Answered(at, member, seconds, problem, is_conclusive, status, trouble)
 
 
 def ask_each_once(

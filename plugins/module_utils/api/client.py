@@ -35,6 +35,7 @@ from typing import Any, Callable
 from weakref import WeakSet
 
 from ..basics.errors import AetherError
+from ..basics.option_names import named
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble, at_port
@@ -74,7 +75,6 @@ MAX_REFUSAL = 64 * 2**10  # bytes that are read of an error
 LONGEST_SENTENCE = 500  # characters of a member's message
 SLOWEST = 2**20  # bytes per second; a slower transfer of an artifact times out
 # It names the variable, because progress lines and keepers repeat it as it is.
-SET_KEY = "Set aether_api_key or AETHER_API_KEY."
 RETRY_STATUS = (429, 502, 503, 504)  # of an overloaded node
 READ_RETRIES = 2
 FIRST_BACK_OFF = 0.15
@@ -163,7 +163,7 @@ class Client:
         **tls: Any,
     ):
         if use_proxy and HTTPX_ERROR:
-            raise AetherError("no_httpx", f"Option 'use_proxy' needs httpx. {missing_httpx()}")
+            raise AetherError("no_httpx", f"{named('use_proxy')} needs httpx. {missing_httpx()}")
         self.endpoints = tuple(endpoints)
         self.names = {endpoint.name for endpoint in endpoints}  # of all known members
         self.allow_writes = allow_writes
@@ -184,10 +184,8 @@ class Client:
         self._headers = {"Accept": "application/json", "Accept-Encoding": "identity"}
         if api_key:
             if not (api_key.isascii() and api_key.isprintable()):
-                text = (
-                    "Option 'api_key' has a character that a header cannot have. Give only the key."
-                )
-                raise AetherError("bad_input", text)
+                text = "%s has a character that a header cannot have. Give only the key."
+                raise AetherError("bad_input", text % named("api_key"))
             self._headers["X-API-Key"] = api_key
         self._connections: dict[str, Connections] = {}
         self._down: set[str] = set()  # URLs whose last request got no connection
@@ -361,8 +359,8 @@ class Client:
                 raise unanswered from None
         self._log(endpoint, method, path, str(response.status), begun)
         if data is None:
-            text = "%s answers %s with more than %d bytes. The answer is refused."
-            raise EndpointTrouble("not_aether", text % (url, path, most))
+            text = f"answers {path} with more than {most} bytes. The answer is refused."
+            raise EndpointTrouble("not_aether", text, url=url)
         document, text = None, ""
         try:
             document = parse_answer(data) if data else None
@@ -420,24 +418,20 @@ class Client:
         if not isinstance(error, NoResponse):  # the deadline has passed
             error = NoResponse(error, is_connected=True, is_timeout=True, is_cut=False)
         if error.is_connected and (is_late or error.is_timeout):
-            text = (
-                "%s accepts connections, but does not answer %s within %g s. Look at its journal."
-            )
-            return EndpointTrouble("hanging", text % (url, path, max(read, round(seconds))))
+            text = "accepts connections, but does not answer %s within %g s. Look at its journal."
+            return EndpointTrouble("hanging", text % (path, max(read, round(seconds))), url=url)
         # Parts of the answer may be in it.
         said = self.cleaner.text(str(error))[:200]
-        meaning = tls_trouble(endpoint, said, connect, error.is_cut, self.way)
-        if meaning:
-            return EndpointTrouble("tls", "No secure connection to %s: %s." % (url, meaning))
+        if trouble := tls_trouble(endpoint, said, connect, error.is_cut, self.way):
+            return trouble
         if error.is_connected:
-            text = "%s closed the connection during %s (%s)." % (url, path, said)
-            return EndpointTrouble("down", text, may_pass=True)
+            text = f"closed the connection during {path} ({said})."
+            return EndpointTrouble("down", text, may_pass=True, url=url)
         if self._use_proxy and (proxy := proxy_of(url)):
             return NoConnection(OUT_OF_REACH, f"no connection to the proxy {proxy} ({said})")
         self._down.add(url)
-        text = f"no connection to {url} ({said})."
-        # Where the port is closed, another try does not help.
-        return NoConnection("down", text, may_pass="refused" not in said.lower())
+        may_pass = "refused" not in said.lower()  # where the port is closed, no other try helps
+        return NoConnection("down", f"({said}).", may_pass, url=url, lead="no connection to")
 
 
 @dataclass(frozen=True)
@@ -535,9 +529,10 @@ def refusal(endpoint: Endpoint, path: str, answer: Answer) -> EndpointTrouble:
     url, status, error = endpoint.url, answer.status, answer.error or "no reason given"
     if status in (401, 403):
         what = "needs an API key" if status == 401 else "refuses the API key"
-        return EndpointTrouble("unauthorized", f"{url} {what} ({status}: {error}). {SET_KEY}")
+        advice = f"Set {named('aether_api_key')} or AETHER_API_KEY."
+        return EndpointTrouble("unauthorized", f"{what} ({status}: {error}). {advice}", url=url)
     if 300 <= status < 400 or status == 404:
-        text = "%s answers %s with %d: it is not an Aether management port, or has another version."
-        return EndpointTrouble("not_aether", text % (url, path, status))
-    text = "%s answers %s with %d: %s" % (url, path, status, error)
-    return EndpointTrouble("error", text, status in RETRY_STATUS, status, error)
+        text = "answers %s with %d: it is not an Aether management port, or has another version."
+        return EndpointTrouble("not_aether", text % (path, status), url=url)
+    text = f"answers {path} with {status}: {error}"
+    return EndpointTrouble("error", text, status in RETRY_STATUS, status, error, url=url)

@@ -9,10 +9,12 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence, Set
 from dataclasses import dataclass
+from typing import Any
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
 from ..basics.names import is_node_id
+from ..basics.option_names import named
 from ..cluster.model import Trouble
 
 ENTRY = re.compile(
@@ -25,13 +27,20 @@ class EndpointTrouble(Exception):
     """An endpoint could not be read. ``may_pass``: whether another try may help.
 
     ``status``, ``said``: the HTTP status and the product's own words, if it has answered.
+    ``more``: further fields of the trouble.
     """
 
     def __init__(
-        self, kind: str, text: str, may_pass: bool = False, status: int = 0, said: str = ""
+        self,
+        kind: str,
+        problem: str,
+        may_pass: bool = False,
+        status: int = 0,
+        said: str = "",
+        **more: Any,
     ):
-        super().__init__(text)
-        self.trouble = Trouble(kind, text)
+        self.trouble = Trouble(kind, problem, **more)
+        super().__init__(self.trouble.text)
         self.may_pass = may_pass
         self.status = status
         self.said = said
@@ -74,9 +83,9 @@ def parse_endpoints(texts: Sequence[str]) -> tuple[Endpoint, ...]:
     if wrong:
         text = (
             "Option 'endpoints' or AETHER_ENDPOINTS: %s. Each entry is ID=http://HOST:PORT or"
-            " http://HOST:PORT, with https:// for TLS. A key goes into the option 'api_key'."
+            " http://HOST:PORT, with https:// for TLS. A key goes into %s."
         )
-        raise AetherError("bad_input", text % ", ".join(wrong), wrong=wrong)
+        raise AetherError("bad_input", text % (", ".join(wrong), named("api_key")), wrong=wrong)
     if not found:
         text = (
             "There is no member to ask. Put the hosts of the cluster into the group aether_nodes of"

@@ -23,6 +23,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from ..basics.errors import AetherError, Data
+from ..basics.option_names import named
 from ..basics.times import utc
 
 try:
@@ -100,8 +101,8 @@ def client_context(secret: str, minted: str | None = None) -> ssl.SSLContext:
     ``minted``: from ``for_a_host``. Without it, raises AetherError if the library is missing.
     """
     if x509 is None and not minted:
-        text = "Option 'cluster_secret' needs the Python library cryptography where the task runs."
-        raise AetherError("bad_input", text)
+        text = "%s needs the Python library cryptography where the task runs."
+        raise AetherError("bad_input", text % named("cluster_secret"))
     if minted:
         authority, chain = map(base64.b64decode, minted.split())
     else:

@@ -14,6 +14,7 @@ from typing import NoReturn
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
+from ..basics.option_names import named
 from . import minting
 from .conversions import conversion_of
 from .endpoints import Endpoint, EndpointTrouble
@@ -25,6 +26,9 @@ REPLACE = (
     " aether_tls_own_ca, run the playbook authority). Then run rolling_restart with"
     " -e aether_validate_certs=false"
 )
+EXPIRED = f"its certificate has expired or is not valid yet. Check the clocks. {REPLACE}"
+REFUSED = rf"OpenSSL refuses its certificate: \1. {REPLACE}"
+OPTIONS = ("ca_path", "client_cert", "client_key", "cluster_secret")  # in braces in the messages
 USES_HTTP = (
     "it uses plain HTTP. Write http:// in its endpoint, or correct aether_tls. To turn TLS on, run"
     " full_restart with -e aether_tls_before=false"
@@ -41,27 +45,21 @@ MEANINGS = (
         "its certificate is for another host name. Use the host name that the node has in its own"
         " peer list",
     ),
-    (
-        r"verify failed.*(has expired|not yet valid)",
-        f"its certificate has expired or is not valid yet. Check the clocks. {REPLACE}",
-    ),
+    (r"verify failed.*(has expired|not yet valid)", EXPIRED),
     (
         r"verify failed.*(issuer certificate|first certificate|self.signed|signature failure)",
-        "its certificate comes from an unknown authority. Set 'ca_path', or the right"
-        " 'cluster_secret'",
+        "its certificate comes from an unknown authority. Set {ca_path}, or the right"
+        " {cluster_secret}",
     ),
-    (
-        r"verify failed: ([^(]*[^( ])",
-        rf"OpenSSL refuses its certificate: \1. {REPLACE}",
-    ),
+    (r"verify failed: ([^(]*[^( ])", REFUSED),
     (
         r"certificate[ _]required|handshake[ _]failure",
-        "it needs a client certificate. Set 'client_cert' and 'client_key', or 'cluster_secret'",
+        "it needs a client certificate. Set {client_cert} and {client_key}, or {cluster_secret}",
     ),
     (
         r"alert[ _]certificate[ _]expired",
         "it refuses the client certificate, because that or its authority has expired. Check the"
-        " clocks. Renew 'client_cert' (with aether_tls_own_ca, run the playbook authority)",
+        " clocks. Renew {client_cert} (with aether_tls_own_ca, run the playbook authority)",
     ),
     (
         r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|revoked)"
@@ -87,10 +85,8 @@ def tls_context(
 ) -> ssl.SSLContext:
     """The authority for HTTPS endpoints, and our own certificate."""
     if cluster_secret and (ca_path or client_cert or client_key):
-        text = (
-            "Set either 'cluster_secret', or 'ca_path', 'client_cert' and 'client_key', not both."
-        )
-        raise AetherError("bad_input", text)
+        text = "Set {cluster_secret}, or {ca_path}, {client_cert} and {client_key}, not both."
+        raise AetherError("bad_input", _with_names(text))
     if cluster_secret:
         context = minting.client_context(cluster_secret, minted_certificates)
     else:
@@ -123,17 +119,23 @@ def _trusting(ca_path: str | None) -> ssl.SSLContext:
 
 def _refuse_passphrase() -> NoReturn:
     """OpenSSL would ask for it on the terminal, in every task."""
-    message = "'client_key' has a passphrase. Remove it with 'openssl pkey -in FILE -out NEW'."
-    raise AetherError("bad_input", message)
+    message = "{client_key} has a passphrase. Remove it with 'openssl pkey -in FILE -out NEW'."
+    raise AetherError("bad_input", _with_names(message))
+
+
+def _with_names(text: str) -> str:
+    return text.format(**{option: named(option) for option in OPTIONS})
 
 
 def _unusable(error: OSError, **paths: str | None) -> AetherError:
-    options = " or ".join(f"'{option}'" for option in paths)
+    options = " or ".join(map(named, paths))
     reason = getattr(error, "reason", None) or ""
     if not isinstance(error, ssl.SSLError):
         problem = f"{options} cannot be read: {error.strerror}"
     elif reason.endswith(("MISMATCH", "NO_CERTIFICATE_ASSIGNED")):
-        problem = "'client_key' is not the key of the first certificate in 'client_cert'"
+        problem = _with_names(
+            "{client_key} is not the key of the first certificate in {client_cert}"
+        )
     elif "_TOO_" in reason:  # such as EE_KEY_TOO_SMALL
         problem = f"OpenSSL refuses {options} ({reason}). Get a stronger certificate"
     else:
@@ -146,28 +148,38 @@ def _not_pem(paths: dict[str, str | None]) -> str:
     for option, path in paths.items():
         with suppress(OSError):
             if path and (advice := conversion_of(Path(path).read_bytes(), needs_pem=True)):
-                return f"'{option}' must be plain PEM. {advice.rstrip('.')}"
+                return f"{named(option)} must be plain PEM. {advice.rstrip('.')}"
     return ""
 
 
 def tls_trouble(
     endpoint: Endpoint, said: str, timeout: float, is_cut: bool, way: Way | None = None
-) -> str:
-    """The TLS problem, as the end of a sentence about the endpoint. Empty for other errors.
+) -> EndpointTrouble | None:
+    """Return the TLS problem. None for other errors.
 
     ``said``: the text of the error. ``is_cut``: the connection was closed without an answer, as
     most TLS servers do after plain HTTP.
     """
-    text = said.lower()
-    if not endpoint.url.startswith("https:"):
-        uses_tls = is_cut and _speaks_tls(endpoint.url, timeout, way)
-        return USES_HTTPS if uses_tls else ""
+    text, url = said.lower(), endpoint.url
+    if not url.startswith("https:"):
+        return _insecure(url, USES_HTTPS) if is_cut and _speaks_tls(url, timeout, way) else None
     if "ssl" not in text and "certificate" not in text:
-        return ""
+        return None
     for pattern, meaning in MEANINGS:
         if match := re.search(pattern, text):
-            return match.expand(meaning)
-    return f"TLS fails ({said})"
+            is_invalid = meaning in (EXPIRED, REFUSED)
+            return _insecure(url, match.expand(_with_names(meaning)), is_invalid)
+    return _insecure(url, f"TLS fails ({said})")
+
+
+def _insecure(url: str, why: str, has_invalid_certificate: bool = False) -> EndpointTrouble:
+    return EndpointTrouble(
+        "tls",
+        f"because {why}.",
+        url=url,
+        lead="No secure connection to",
+        has_invalid_certificate=has_invalid_certificate,
+    )
 
 
 def _speaks_tls(url: str, timeout: float, way: Way | None) -> bool:

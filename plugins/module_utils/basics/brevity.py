@@ -16,7 +16,6 @@ from typing import Any, Callable
 LONGEST = 1000  # characters of a sentence
 MOST = 6000  # characters of a message; twice as many of a list of sentences
 GROUP_OF_ARTIFACT = re.compile(r"(?<![\w.:/-])[a-z][\w.-]*:(?=[A-Za-z][\w.-]*:\d+\.\d)")
-SEVERAL_VIEWS = re.compile(r" in the view of [\w.-]+(, [\w.-]*\w)+")
 
 
 def cut(text: str, most: int = LONGEST) -> str:
@@ -42,9 +41,9 @@ def brief(result: Mapping[str, Any]) -> dict[str, Any]:
     return short
 
 
-def at_a_glance(sentence: str) -> str:
-    """Leaves out what only an error needs: groups of artifacts, and lists of members that agree."""
-    return SEVERAL_VIEWS.sub("", GROUP_OF_ARTIFACT.sub("", sentence))
+def without_groups(line: str) -> str:
+    """Shorten the coordinates of artifacts. Only an error needs them whole."""
+    return GROUP_OF_ARTIFACT.sub("", line)
 
 
 class BriefProgress:

@@ -30,7 +30,7 @@ class HostState:
     paths: Mapping[str, str] = field(default_factory=dict)  # kind, owner, mode and sha256 of each
     obstacles: Sequence[Mapping[str, str]] = ()  # to writing the files: code and message
     shared_folders: Sequence[str] = ()  # they have files of others, and stay as they are
-    left_behind: Sequence[str] = ()  # sentences about a change of folders or user
+    left_behind: Sequence[Sequence[str]] = ()  # (variable, sentence) about changed folders or user
     other_nodes: Sequence[str] = ()  # the running services of other clusters
     ports_of_others: Mapping[str, Sequence[int]] = field(default_factory=dict)
     unprivileged_port_start: int = 0

@@ -13,7 +13,7 @@ import time
 from dataclasses import dataclass
 from typing import Callable, Union
 
-from .brevity import at_a_glance
+from .brevity import without_groups
 
 FIRST_PAUSE = 0.2
 LONGEST_PAUSE = 1.0
@@ -107,7 +107,7 @@ def _progress_line(waited: Waited, purpose: Purpose) -> str:
     awaited = purpose if isinstance(purpose, str) else purpose()
     if awaited and waited.seconds < SAY_EVERY:
         return awaited
-    return f"{awaited} {at_a_glance(waited.last)}".lstrip()
+    return f"{awaited} {without_groups(waited.last)}".lstrip()
 
 
 def wait_for(condition: Callable[[], bool], timeout: float) -> bool:

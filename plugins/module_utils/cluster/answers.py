@@ -11,6 +11,8 @@ from collections.abc import Collection, Iterable, Sequence
 from statistics import median
 from typing import NamedTuple
 
+from .model import Trouble
+
 # A new version may answer so many times slower, because it has just started.
 SLOWER = 4
 LEAST_SLOWER = 0.25  # seconds; less is never called slow
@@ -24,6 +26,8 @@ class Answered(NamedTuple):
     seconds: float
     problem: str
     is_conclusive: bool = True  # False if the problem may lie between here and the application
+    status: int = 0  # of HTTP, if an answer came
+    trouble: Trouble | None = None  # else why none came
 
 
 class Measured(NamedTuple):

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable, cast
 
+from ..basics.findings import Finding, about
 from ..basics.limits import BLUEPRINT_SIZE, INSTANCES, SLICES
 from ..basics.names import as_node_writes, base, is_artifact
 from ..basics.text_files import plain, toml
@@ -109,13 +110,16 @@ class Floor:
     minimum: int = 1
     holds_counts: bool = True  # whether a count is also the minimum
 
-    def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[str]:
+    def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[Finding]:
+        text = "has %s = %d, and Aether from 1.0.0-rc4 on needs %d or more."
         if instances < self.instances:
-            text = "%s has instances = %d, and Aether from 1.0.0-rc4 on needs %d or more."
-            return [text % (artifact, instances, self.instances)]
+            return [
+                about(artifact, "few_instances", text % ("instances", instances, self.instances))
+            ]
         if minimum and minimum < self.minimum:
-            text = "%s has minAvailable = %d, and Aether from 1.0.0-rc4 on needs %d or more."
-            return [text % (artifact, minimum, self.minimum)]
+            return [
+                about(artifact, "few_instances", text % ("minAvailable", minimum, self.minimum))
+            ]
         return []
 
 

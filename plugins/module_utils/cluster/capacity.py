@@ -18,7 +18,7 @@ from dataclasses import dataclass, field, replace
 from statistics import fmean
 from typing import Any
 
-from ..basics.findings import WARNING, Finding
+from ..basics.findings import WARNING, Finding, Opening, about
 from .heap import HeapEstimate
 from .load import BUSY, IDLE, THRESHOLDS, Load, is_overloaded, overload
 from .refusals import MOST, SMALLEST
@@ -38,6 +38,11 @@ OUT, IN, HOLD, UP = "scale_out", "scale_in", "hold", "size_up"
 SCALE_SLICE = "scale_slices -e aether_artifact={} -e aether_instances={}"
 ADD_NODE = "add_node"
 REMOVE_NODE = "remove_node -e aether_remove={}"
+NOT_MEASURED = Opening(
+    "{names} was not measured, so its load is unknown:",
+    "{names} were not measured, so their load is unknown:",
+)
+HOST, HEAP = Opening("The host of {names}"), Opening("The heap of {names}")
 REASONS = (
     Finding("cpu_high", "The nodes use more than 70 % of their processors on average."),
     Finding("heap_high", "The nodes use more than 80 % of their heaps on average."),
@@ -69,8 +74,9 @@ def advise(
     history: HeapEstimate | None = None,
     slices: Sequence[SliceLoad] = (),
 ) -> dict[str, Any]:
-    """The result ``advice`` of aether_capacity_info. ``loads``: one for every member.
+    """The result ``advice`` of aether_capacity_info, whose ``findings`` are objects yet.
 
+    ``loads``: one for every member.
     ``profile``: aether_profile, or empty. ``wanted``: artifact -> instances. ``degraded``: why the
     cluster is not healthy, else empty. Then no scaling is advised, nor if no member was measured.
     ``sizes``: the fewest and the most members that the release runs with.
@@ -154,7 +160,7 @@ def advise(
         "cpu": round(carried[count], 4) if measured else None,
         "carried": [{"nodes": k, "cpu": round(cpu, 4)} for k, cpu in carried.items()],
         "formula": formula % (total, needed, least, most, fitting(needed)) if measured else "",
-        "findings": [f.as_data("code", "level", "node", "sentence") for f in findings],
+        "findings": findings,
         "sentence": decision.sentence,
     }
 
@@ -210,41 +216,41 @@ def _of_member(load: Load, profile: str, count: int) -> Iterator[Finding]:
     """A member that was not measured or is too busy, and a host that is too small or busy."""
     node, machine = load.node, load.machine
     if load.trouble:
-        text = "%s was not measured, so its load is unknown: %s" % (node, load.trouble)
-        yield Finding("not_measured", text, node=node, level=WARNING)
+        yield replace(load.trouble.of(node, NOT_MEASURED), code="not_measured", level=WARNING)
     else:
         for what, name, value in (("cpu", "processors", load.cpu), ("heap", "heap", load.heap)):
             warning, critical = THRESHOLDS[what + ".usage"]
             limit, level = (critical, CRITICAL) if (value or 0) > critical else (warning, WARNING)
             if value and value > limit:
-                text = "%s uses %.0f %% of its %s, more than %.0f %%."
-                text %= (node, 100 * value, name, 100 * limit)
-                yield Finding(what + "_high", text, node=node, level=level)
+                text = f"uses {100 * value:.0f} % of its {name}, more than {100 * limit:.0f} %."
+                yield about(node, what + "_high", text, node=node, level=level)
     if machine is None:
         return
     row, heap = profile or usual_profile(count), (load.heap_max or 0) / 2**20
     cores, memory, _most = PROFILES[row]
     if machine.cores < cores or machine.memory_mb < memory * 1024 * MEMORY_SHARE:
-        text = "The host of %s has less than %s needs: %d cores and %d GB of memory."
-        text %= (node, profile_in_words(profile, count), cores, memory)
+        text = "has less than %s needs: %d cores and %d GB of memory."
+        text %= (profile_in_words(profile, count), cores, memory)
         # Without aether_profile, it is only a remark.
         level = WARNING if profile else OK
-        yield Finding("small_host", text, node=node, level=level)
+        yield about(node, "small_host", text, HOST, node=node, level=level)
     if heap > machine.memory_mb * HEAP_WARNING_SHARE:
         text = (
-            "The heap of %s may use %d of the %d MB of its host, and the JVM needs more than its"
-            " heap. Set a smaller aether_heap, or add memory." % (node, heap, machine.memory_mb)
+            "may use %d of the %d MB of its host, and the JVM needs more than its heap. Set a"
+            " smaller aether_heap, or add memory." % (heap, machine.memory_mb)
         )
         level = CRITICAL if heap >= machine.memory_mb else WARNING
-        yield Finding("heap_memory", text, node=node, level=level)
+        yield about(node, "heap_memory", text, HEAP, node=node, level=level)
     if load.trouble:
         return
     if (load.host_cpu or 0.0) > BUSY and load.other_cpu > IDLE:
-        sentence = (
-            f"{node} shares busy processors with other processes. Find them with top, and move"
-            " them or the node. More nodes on such hosts do not help."
+        text = (
+            "shares busy processors with other processes. Find them with top, and move them or the"
+            " node. More nodes on such hosts do not help."
         )
-        yield Finding("host_busy", sentence, node=node, level=WARNING)
+        yield about(node, "host_busy", text, node=node, level=WARNING)
     elif machine.load > machine.cores and not machine.cpu_limit:
-        text = "The load average of the host of %s is higher than its number of cores." % node
-        yield Finding("load", text, node=node, level=OK)
+        opening = Opening("The load average of the host of {names}")
+        yield about(
+            node, "load", "is higher than its number of cores.", opening, node=node, level=OK
+        )

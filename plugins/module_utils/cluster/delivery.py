@@ -9,6 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from ..basics.causes import by_cause
+from ..basics.findings import Opening
+from .model import Trouble
 from .report import short, some
 from .stale_calls import StaleCall
 
@@ -23,7 +26,7 @@ class Delivery:
     # Member -> its slices that have started with a wrong topic name, and publish to that.
     misdirected: Mapping[str, frozenset[str]] = field(default_factory=dict)
     overridden: frozenset[str] = frozenset()  # members on which a slice would start that way
-    unread: Mapping[str, str] = field(default_factory=dict)  # member -> why it cannot tell
+    unread: Mapping[str, Trouble] = field(default_factory=dict)  # member -> why it cannot tell
     stale_calls: frozenset[StaleCall] = frozenset()
 
     def losing_slices(self) -> set[str]:
@@ -63,7 +66,6 @@ class Delivery:
         )
 
     def unknowns(self) -> list[str]:
-        return [
-            f"The subscriptions on {member} cannot be checked: {why.rstrip('.')}."
-            for member, why in sorted(self.unread.items())
-        ]
+        label = Opening("The subscriptions on {names} cannot be checked:")
+        unread = by_cause(why.of(member, label) for member, why in sorted(self.unread.items()))
+        return [cause.sentence for cause in unread]

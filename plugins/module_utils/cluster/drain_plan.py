@@ -13,8 +13,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
-from ..basics.causes import in_words, once_each, with_members
+from ..basics.causes import in_words, with_views
 from ..basics.findings import Finding
+from ..basics.option_names import named
 from .failures import Event
 from .look import NO_VIEW, Layout, Look
 from .model import DECOMMISSIONED, DRAINING, ON_DUTY
@@ -57,6 +58,11 @@ class DrainPlan(NamedTuple):
     scale: Counts
 
 
+def room_for_drain(members: int) -> int:
+    """Return the highest count of a slice that leaves one of so many members free for a drain."""
+    return members - 1
+
+
 def plan_drain(
     look: Look,
     node: str,
@@ -83,7 +89,7 @@ def plan_drain(
         "no_member_answers": "" if look.reliable else NO_VIEW,
         "only_instance": ", ".join(only_host_of(look, node)),
         "not_a_member": node if seen.states and node not in seen.states else "",
-        "unsettled": " ".join(once_each(unsettled(look, () if is_draining else seen.on(node)))),
+        "unsettled": " ".join(unsettled(look, () if is_draining else seen.on(node))),
     }
     stuck: list[Finding] = []
     scale: Counts = {}
@@ -113,7 +119,7 @@ def _more_members(look: Look) -> str:
 
 def _count_with_room(seen: Layout, node: str, artifact: str) -> int:
     """While a member is down, more instances may be wanted than can run."""
-    return min(seen.targets[artifact], len(seen.on_duty | {node})) - 1
+    return min(seen.targets[artifact] - 1, room_for_drain(len(seen.on_duty | {node})))
 
 
 def _without_room(seen: Layout, node: str, artifact: str, more_members: str) -> Finding | None:
@@ -139,7 +145,7 @@ def _without_room(seen: Layout, node: str, artifact: str, more_members: str) -> 
     elif rivals:
         advice += ", or wait until their drains have ended"
     elif _count_with_room(seen, node, artifact) < minimum:
-        advice += f": make_room never goes below minAvailable, which is {minimum}"
+        advice += f": {named('make_room')} never goes below minAvailable, which is {minimum}"
     else:
         advice += ", or run one instance less"
         option = MAKE_ROOM
@@ -173,7 +179,7 @@ def why_not_drained(look: Look, node: str) -> list[str]:
         left = sorted(short(i.artifact) for i in view.instances if i.node == node)
         if left:
             reports.append(("%s still runs %s" % (node, ", ".join(left)), view.id))
-    return with_members("%s in the view of %s", reports)
+    return with_views(reports, look.reliable_ids)
 
 
 def what_is_left(

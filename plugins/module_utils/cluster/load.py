@@ -13,6 +13,7 @@ from statistics import fmean
 from ..basics.errors import Data
 from ..basics.findings import Finding
 from .counters import Calls, Counters, Usage, combined, latency_rise, usage_between
+from .model import Trouble
 
 # (warning, critical) of the runbook. Only the critical one for heap is from the product
 # (docs/product.md 6).
@@ -46,8 +47,7 @@ class Reading:
     cpu: float | None = None  # only from an API without counters
     heap: float | None = None  # with garbage
     heap_max: float | None = None
-    trouble: str = ""
-    down: bool = False
+    trouble: Trouble | None = None
 
 
 @dataclass(frozen=True)
@@ -61,14 +61,17 @@ class Load:
     requests: float | None = None  # calls a second
     latency: float | None = None  # mean milliseconds
     latency_rise: float | None = None  # milliseconds
-    trouble: str = ""  # why it was not measured
-    down: bool = False
+    trouble: Trouble | None = None  # why it was not measured
     samples: int = 1
     missed: int = 0
     machine: Machine | None = None
     cores: float | None = None
     periods: Sequence[Usage | None] = ()  # from each reading to the next
     earlier_calls: Mapping[str, Calls] = field(default_factory=dict)  # before the window
+
+    @property
+    def down(self) -> bool:
+        return self.trouble is not None and self.trouble.kind == "down"
 
     @property
     def host_cpu(self) -> float | None:
@@ -90,7 +93,7 @@ class Load:
     def as_data(self) -> Data:
         data = asdict(self)
         del data["periods"], data["earlier_calls"]
-        data["measured"] = not self.trouble
+        data.update(measured=not self.trouble, trouble=str(self.trouble or ""), down=self.down)
         data["heap_max"] = int(self.heap_max or 0) or None
         data["host_cpu"] = self.host_cpu
         return rounded(data)
@@ -110,13 +113,14 @@ def in_window(node: str, readings: Sequence[Reading], machine: Machine | None = 
     silent = [reading for reading in readings if reading.trouble]
     common: Data = {"samples": len(answered), "missed": len(silent), "machine": machine}
     if len(silent) >= len(answered):
-        return Load(node, trouble=silent[-1].trouble, down=silent[-1].down, **common)
+        return Load(node, trouble=silent[-1].trouble, **common)
     periods = [_period(before, after) for before, after in zip(readings, readings[1:])]
     usage = combined(periods, machine.cpu_limit if machine else None)
     cpu = _cpu_without_counters(answered, machine) if usage.cpu is None else usage.cpu
     if cpu is None:
         common.update(samples=0, missed=len(readings))
-        return Load(node, trouble="it does not show its processor time.", **common)
+        hidden = Trouble("not_aether", "it does not show its processor time.")
+        return Load(node, trouble=hidden, **common)
     first = answered[0].counters
     rise = latency_rise([period.total if period else Calls() for period in periods])
     return Load(

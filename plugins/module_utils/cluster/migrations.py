@@ -77,7 +77,7 @@ def unproven_baseline(section: str, version: int) -> Finding:
         f"A baseline does not change the database. If its table {HISTORY} lacks the row of a"
         " migration, Aether runs that migration again at a later deployment. Check that the"
         f" table of {section} has a row for each migration up to version {version}, and for each"
-        f" that was applied by hand: {SEE_MANUAL}. Then state that with -e {STATEMENT}."
+        f" that was applied by hand: {SEE_MANUAL}. Then run this again, and state it."
     )
     return Finding("baseline", sentence, STATEMENT)
 

@@ -14,6 +14,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from ..basics.findings import LABEL, Finding, Opening, about
+
 ON_DUTY = "ON_DUTY"
 DRAINING = "DRAINING"
 DECOMMISSIONED = "DECOMMISSIONED"
@@ -29,11 +31,31 @@ class Trouble:
     ``kind``: ``down`` (no connection), ``hanging`` (connected, no answer in time),
     ``unauthorized`` (401/403), ``tls`` (certificates, or HTTP instead of HTTPS), ``not_aether`` (an
     unexpected answer), ``out_of_reach`` (the way there is closed, and it may be healthy).
-    ``text``: a part of a message, without secrets.
+    ``problem``: without secrets. It follows the ``url``, which follows the words of ``lead``.
     """
 
     kind: str
-    text: str
+    problem: str
+    url: str = ""
+    lead: str = ""
+    has_invalid_certificate: bool = False
+
+    def __str__(self) -> str:
+        return self.text
+
+    @property
+    def text(self) -> str:
+        return " ".join(filter(None, (self.lead, self.url, self.problem)))
+
+    def of(self, node: str, label: Opening = LABEL) -> Finding:
+        """Make the finding about a member. ``label``: the words before the trouble."""
+        of_one = of_several = ""
+        if self.lead:
+            of_one = of_several = f" {self.lead} {{urls}}"
+        elif self.url:
+            of_one, of_several = " {urls}", " each"
+        opening = Opening(label.of_one + of_one, (label.of_several or label.of_one) + of_several)
+        return about(node, self.kind, self.problem, opening, urls=(self.url,), node=node)
 
 
 @dataclass(frozen=True, order=True)

@@ -14,7 +14,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ..basics.findings import ERROR, WARNING, Finding
+from ..basics.findings import ERROR, WARNING, Finding, about
 from ..basics.names import base
 from .libraries import Library, lowest
 
@@ -227,8 +227,8 @@ def doubts_about(
     for subject, section, level in needed:
         lacking = ", ".join(m.member for m in known if section not in m.sections)
         if lacking:
-            text = "%s needs the section %s on %s. Add it to aether_config, and run full_restart."
-            yield Finding("no_section", text % (subject, section, lacking), level=level)
+            text = "needs the section %s on %s. Add it to aether_config, and run full_restart."
+            yield about(subject, "no_section", text % (section, lacking), level=level)
     routes = [r for m in manifests for r in m.routes if r.users in ("authenticated", "role")]
     if routes and any(member.access == "open" for member in known):
         text = (
@@ -246,7 +246,7 @@ def newer_libraries(
     restart, level = ("full_restart", WARNING) if is_rc4 else ("rolling_restart", ERROR)
     loaded = lowest([*used, *(library for m in manifests for library in m.libraries)])
     text = (
-        "%s needs %s, and the nodes keep the version that they load first: %s. Build all slices"
+        "needs %s, and the nodes keep the version that they load first: %s. Build all slices"
         " with one version. To change it, run undeploy for each application that uses the library,"
         " then %s, and then deploy."
     )
@@ -256,8 +256,8 @@ def newer_libraries(
         names = ", ".join(sorted(one.artifact for one in newer))
         versions = ", ".join(sorted({loaded[one.name].version for one in newer}))
         if newer:
-            sentence = text % (manifest.artifact, names, versions, restart)
-            found.append(Finding("newer_library", sentence, level=level))
+            problem = text % (names, versions, restart)
+            found.append(about(manifest.artifact, "newer_library", problem, level=level))
     return found
 
 
@@ -273,11 +273,12 @@ def hanging_tasks(wanted: Iterable[Manifest], active: Iterable[Manifest]) -> Ite
         tasks = [task for task in manifest.scheduled_tasks if (name, task.section) not in skipped]
         if tasks:
             names = ", ".join(f"{task.method} ({task.section})" for task in tasks)
-            yield Finding(
+            yield about(
+                manifest.artifact,
                 "scheduled_task",
-                f"{manifest.artifact} has the scheduled task {names}, and this Aether version runs"
-                " none. Once a task has its section, the slice hangs at its start, and the cluster"
-                " can lose its majority. Build the slice without scheduled tasks.",
+                f"has the scheduled task {names}, and this Aether version runs none. Once a task"
+                " has its section, the slice hangs at its start, and the cluster can lose its"
+                " majority. Build the slice without scheduled tasks.",
             )
 
 
@@ -287,31 +288,35 @@ def _without_resources(
     needed = sorted((m.artifact, *r) for m in manifests for r in m.resources)
     for artifact, kind, section in needed:
         if kind not in KINDS:
-            text = "%s needs the resource %s, which this Aether version cannot make."
-            yield Finding("no_factory", text % (artifact, kind))
+            text = f"needs the resource {kind}, which this Aether version cannot make."
+            yield about(artifact, "no_factory", text)
         elif kind != VALUES:
-            about = "%s needs the section %s of the configuration, " % (artifact, section)
+            need = f"needs the section {section} of the configuration, "
             lacking = ", ".join(m.member for m in members if section not in m.sections)
             late = ", ".join(m.member for m in members if section in m.sections & m.missed)
             if lacking:
                 text = "and %s started without it. Add it to aether_config, run rolling_restart,"
-                yield Finding("no_section", about + text % lacking + " and then deploy again.")
+                yield about(
+                    artifact, "no_section", need + text % lacking + " and then deploy again."
+                )
             if late:
                 text = "which was added after a slice had looked for it on %s. Run rolling_restart,"
-                yield Finding("late_section", about + text % late + " and then deploy again.")
+                yield about(
+                    artifact, "late_section", need + text % late + " and then deploy again."
+                )
         if kind == "Publisher" and ("Subscriber", section) not in [entry[1:] for entry in needed]:
             text = (
-                "%s publishes to %s, and no slice of the blueprint subscribes to that. The cluster"
+                "publishes to %s, and no slice of the blueprint subscribes to that. The cluster"
                 " refuses such a blueprint."
             )
-            yield Finding("no_subscriber", text % (artifact, section))
+            yield about(artifact, "no_subscriber", text % section)
     for manifest in manifests:
         if manifest.needs_values:
             text = (
-                "%s needs values of the configuration that are not optional, and this version of"
+                "needs values of the configuration that are not optional, and this version of"
                 " Aether gives a slice none while it starts. Make them optional: Option<String>."
             )
-            yield Finding("values", text % manifest.artifact)
+            yield about(manifest.artifact, "values", text)
 
 
 def _bound(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator[Finding]:
@@ -320,13 +325,13 @@ def _bound(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator
     callers = {artifact: "the blueprint " + name for artifact, name in others.items()}
     callers.update({called: m.artifact for m in manifests for called in m.calls})
     text = (
-        "%s calls %s, and can call no other version, but the new one is %s. Build the caller with"
+        "calls %s, and can call no other version, but the new one is %s. Build the caller with"
         " that version, and deploy both together."
     )
     for called, caller in sorted(callers.items()):
         new = versions.get(base(called), called)
         if new != called:
-            yield Finding("bound", text % (caller, called, new))
+            yield about(caller, "bound", text % (called, new))
 
 
 def _closed(

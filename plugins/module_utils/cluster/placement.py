@@ -11,7 +11,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from ..basics.causes import with_members
+from ..basics.causes import by_cause, with_views
+from ..basics.findings import Finding, about
 from ..basics.names import base
 from .look import NO_VIEW, Look
 from .model import ACTIVE
@@ -33,18 +34,24 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
     """
     if artifacts is None and not look.reliable:
         return ["It is unknown whether the slices are active: %s." % NO_VIEW]
+    names = {a for view in look.reliable for a in view.targets} if artifacts is None else artifacts
+    findings = [finding for name in sorted(names) for finding in unsettled_slice(look, name)]
+    return [cause.sentence for cause in by_cause(findings)]
+
+
+def unsettled_slice(look: Look, artifact: str) -> list[Finding]:
+    """The same as a finding for each group of members that agree."""
     reports = []
     for view in look.reliable:
-        for artifact in sorted(view.targets) if artifacts is None else artifacts:
-            instances = view.placed.get(artifact, [])
-            wanted = view.targets.get(artifact, len(instances))
-            others = sorted("%s on %s" % (i.state, i.node) for i in instances if i.state != ACTIVE)
-            if others or len(instances) != wanted:
-                active = len(instances) - len(others)
-                text = "%s has %d of %d instances active" % (artifact, active, wanted)
-                text += " (%s)" % ", ".join(others) if others else ""
-                reports.append((text, view.id))
-    return with_members("%s in the view of %s.", reports)
+        instances = view.placed.get(artifact, [])
+        wanted = view.targets.get(artifact, len(instances))
+        others = sorted(f"{i.state} on {i.node}" for i in instances if i.state != ACTIVE)
+        if others or len(instances) != wanted:
+            text = f"has {len(instances) - len(others)} of {wanted} instances active"
+            text += f" ({', '.join(others)})" if others else ""
+            reports.append((text, view.id))
+    texts = with_views(reports, look.reliable_ids)
+    return [about(artifact, "unsettled", f"{text}.") for text in texts]
 
 
 def unsettled_line(look: Look) -> str:

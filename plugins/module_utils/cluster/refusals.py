@@ -20,6 +20,9 @@ FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
 # Ends a refusal whose remedy depends on the state of the members. A plan puts that remedy in its
 # place (operations/members/refusal_advice.py).
 ASK_STATUS = "Run status, which prints the command that helps."
+MAY_BE_ONLY_COPY = (
+    "Stop the service only if the other members answer: it may have the only copy of the state."
+)
 STILL_CONNECTED = (
     "%s is still connected to the members: it runs, or died less than half a minute ago."
 )
@@ -50,7 +53,6 @@ REFUSALS = {
         "%s: the node runs with an old peer list, and the cluster has continued without it. What"
         " was written only to that node is lost when it stops. Stop it, and then add it with"
         " add_node or take it out of the inventory. With the default names, run on its host:"
-        "\nsystemctl disable --now aether-keeper aether"
     ),
     "still_alive": (
         f"{STILL_CONNECTED} Do not stop it, because the majority may need it. Check its address in"
@@ -90,8 +92,8 @@ REFUSALS = {
     "left_out": "--limit leaves out %s, which this change needs. Run the playbook without --limit.",
     "silent": (
         "%s: the service runs, but does not answer this controller. Correct"
-        " aether_management_port in the inventory, or open that port in the firewall. Stop the"
-        " service only if the other members answer: it may have the only copy of the state."
+        " aether_management_port in the inventory, or open that port in the firewall."
+        f" {MAY_BE_ONLY_COPY}"
     ),
     "hung": (
         "%s: the node hangs, also on its own host. The playbook site restarts it if the other"
@@ -154,6 +156,7 @@ REFUSALS = {
 }
 # Their remedy depends on the members. refusal_advice.py puts it in the place of ASK_STATUS.
 ASKING_STATUS = {"not_fenced", "grow", "not_in_inventory", "no_majority", "no_margin"}
+COMMANDS = {"outdated_node": ("systemctl disable --now aether-keeper aether",)}
 OUTDATED = (
     "The inventory lacks %s, and may be outdated: the members' peer lists name each, and are"
     " connected to it. Use the current inventory, or add each host to aether_nodes, also if you"
@@ -214,7 +217,8 @@ def found(**cases: Collection[str] | bool) -> list[Finding]:
             names = nodes if isinstance(nodes, (str, bool)) else ", ".join(nodes)
             sentence = REFUSALS[code].replace("%s", str(names))
             remedy = ASK_STATUS if code in ASKING_STATUS else ""
-            refusals.append(Finding(code, sentence, OPTIONS.get(code), remedy=remedy))
+            option, commands = OPTIONS.get(code), COMMANDS.get(code, ())
+            refusals.append(Finding(code, sentence, option, remedy=remedy, commands=commands))
     return refusals
 
 

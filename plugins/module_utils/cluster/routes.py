@@ -14,10 +14,12 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from ..basics.causes import by_cause
 from ..basics.errors import Data
+from ..basics.findings import Opening
 from .delivery import Delivery, Sections
 from .look import Look
-from .model import View
+from .model import Trouble, View
 from .placement import FAILED, LEAVING, LOADED
 from .report import short
 
@@ -60,7 +62,9 @@ class Routing:
     routes: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
     # By artifact, of the slices with routes or subscriptions: only their unloads do harm.
     hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    unread: Mapping[str, str] = field(default_factory=dict)  # member -> why its table is missing
+    unread: Mapping[str, Trouble] = field(
+        default_factory=dict
+    )  # member -> why its table is missing
     subscribers: Sections = field(default_factory=dict)
     publishers: Sections = field(default_factory=dict)
     delivery: Delivery = field(default_factory=Delivery)
@@ -120,9 +124,9 @@ class Routing:
             f"Lost routes of {short(artifact)}: 404 on {', '.join(members)} for {listed(routes)}."
             for (artifact, routes), members in members_by_loss.items()
         ]
-        for member, why in sorted(self.unread.items()):
-            sentences.append(f"The routes of {member} cannot be read: {why.rstrip('.')}.")
-        return sentences
+        label = Opening("The routes of {names} cannot be read:")
+        unread = by_cause(why.of(member, label) for member, why in sorted(self.unread.items()))
+        return [*sentences, *(cause.sentence for cause in unread)]
 
     def as_data(self) -> Data:
         lost = [
@@ -145,7 +149,7 @@ def listed(routes: Sequence[str]) -> str:
 
 
 def routing_of(
-    look: Look, answers: Mapping[str, MemberRoutes], unread: Mapping[str, str]
+    look: Look, answers: Mapping[str, MemberRoutes], unread: Mapping[str, Trouble]
 ) -> Routing:
     """Combine the answers of the members that are in sync.
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from .drain_plan import room_for_drain
 from .host import Host
 from .load import is_overloaded
 from .plan import FINISH, PREPARE, Plan, Step
@@ -39,7 +40,7 @@ class Room:
 
 def tightest_count(steps: Sequence[Step]) -> int:
     """Return the highest count that leaves a member free for each drain. 0 without a drain."""
-    others = [len(step.running) - 1 for step in steps if step.drain]
+    others = [room_for_drain(len(step.running)) for step in steps if step.drain]
     return max(min(others), FEWEST) if others else 0
 
 
@@ -68,7 +69,7 @@ def needs_each_instance(step: Step, steps: Sequence[Step], change: str) -> bool:
 
 def room_after(step: Step, steps: Sequence[Step]) -> int:
     """Count the instances that a slice can have after this step, so that no drain lowers them."""
-    during_drains = [len(later.running) - 1 for later in steps[step.number :] if later.drain]
+    during_drains = [room_for_drain(len(s.running)) for s in steps[step.number :] if s.drain]
     return min([len(step.running_after), *during_drains[:1]])
 
 
@@ -128,7 +129,7 @@ def _serving(plan: Plan, usual: int, hosts: Sequence[Host]) -> Iterator[int]:
         placed = min(count, len(step.running))
         is_drained = step.drain and is_graceful and not step.skips_drain
         if is_drained:
-            count = placed = min(count, len(step.running) - 1)
+            count = placed = min(count, room_for_drain(len(step.running)))
             if _leaves_first(step, plan, by_id.get(step.node, Host())):
                 idle.add(step.node)
         elif step.drain:  # its instance is replaced after the stop

@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from ..basics.findings import ERROR, WARNING, Finding
+from ..basics.option_names import named
 
 MEMORY_SHARE = 0.9  # a machine with 8 GB shows less, because the kernel keeps some
 HEAP_WARNING_SHARE = 0.75  # of the memory; the JVM itself and the system need the rest
@@ -39,7 +40,7 @@ def usual_profile(count: int) -> str:
 def profile_in_words(chosen: str, count: int) -> str:
     """Name the profile that counts for so many nodes, and where it comes from."""
     if chosen:
-        return f"the profile {chosen} of aether_profile"
+        return f"the profile {chosen} of {named('aether_profile')}"
     return f"the profile {usual_profile(count)} (Aether's sizing table for {count} members)"
 
 

@@ -15,9 +15,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from ..basics.causes import with_members
+from ..basics.causes import by_cause, with_views
 from ..basics.errors import AetherError
-from ..basics.findings import Finding
+from ..basics.findings import Finding, about
 from ..basics.names import base
 from ..basics.waiting import Waited
 from .blueprints import Blueprint, Document, Slice
@@ -230,7 +230,7 @@ def plan_delete(seen: Layout, documents: Sequence[Document], identity: str) -> S
     others = [d for d in documents if d != own]
     removed = sorted(set(own.slices).difference(*(d.slices for d in others)))
     findings = [
-        Finding("bound", f"{artifact} of this blueprint is needed by {d.id}. Delete that first.")
+        about(artifact, "bound", f"of this blueprint is needed by {d.id}. Delete that first.")
         for d in others
         for artifact in sorted(d.dependencies & set(own.slices))
     ]
@@ -256,7 +256,7 @@ def _placed(
         slices={entry.artifact: entry for entry in slices},
         wanted={entry.artifact: min(entry.instances, room) for entry in slices},
         refusals=tuple(_with_option(f) for f in (*findings, *crowded) if f.code not in allowed),
-        remarks=tuple(finding.sentence for finding in crowded if finding.code in allowed),
+        remarks=tuple(cause.sentence for cause in by_cause(crowded) if cause.code in allowed),
     )
 
 
@@ -280,21 +280,16 @@ def _with_option(finding: Finding) -> Finding:
 
 
 def _swap(artifact: str, previous: str) -> Finding:
-    sentence = (
-        f"{artifact} would replace all instances of {previous} at once, not one after the other."
-    )
-    return Finding("swap", sentence)
+    problem = f"would replace all instances of {previous} at once, not one after the other."
+    return about(artifact, "swap", problem)
 
 
 def _owned_by_others(blueprint: Blueprint, documents: Sequence[Document]) -> Iterator[Finding]:
     owners = {base(a): d.id for d in documents if d.id != blueprint.id for a in d.slices}
     for entry in blueprint.slices:
         if owner := owners.get(base(entry.artifact)):
-            yield Finding(
-                "owned",
-                f"{entry.artifact} belongs to the blueprint {owner} already. Remove it from one of"
-                " the two.",
-            )
+            problem = f"belongs to the blueprint {owner} already. Remove it from one of the two."
+            yield about(entry.artifact, "owned", problem)
 
 
 def _dropping(own: Document, dropped: Sequence[str], allowed: Collection[str]) -> Finding:
@@ -330,13 +325,13 @@ def members_away(look: Look) -> list[str]:
 def _unplaceable(seen: Layout, entry: Slice, away: Sequence[str]) -> Finding:
     """New nodes are only advised for the instances that all members together cannot run."""
     room = len(seen.on_duty)
-    lack = f"{entry.artifact} needs a node on duty for each of {entry.instances} instances"
+    lack = f"needs a node on duty for each of {entry.instances} instances"
     sentences = [f"{lack}, and there are {room}."]
     if away:
         sentences.append(f"{', and '.join(away)}. {ASK_STATUS}")
     if (too_many := entry.instances - room - len(away)) > 0:
         sentences.append(f"You need to increase slice capacity by {too_many} (playbook add_node).")
-    return Finding("unplaceable", " ".join(sentences))
+    return about(entry.artifact, "unplaceable", " ".join(sentences))
 
 
 def lacking(look: Look, plan: SlicePlan) -> list[str]:
@@ -367,7 +362,7 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
                 text = "%s does not have its new number and minimum yet" % artifact
             if text:
                 reports.append((text, view.id))
-    found = with_members("%s in the view of %s", reports)
+    found = with_views(reports, look.reliable_ids)
     return found if look.reliable else [NO_VIEW]
 
 

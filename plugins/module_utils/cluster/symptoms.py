@@ -8,15 +8,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from textwrap import shorten
-from typing import TYPE_CHECKING, NamedTuple
 
 from ..basics.brevity import LONGEST
-from ..basics.findings import Finding
+from ..basics.findings import EACH, LABEL, Finding, Opening, about
+from .health import Health
 from .model import ON_DUTY, View
-
-if TYPE_CHECKING:
-    from .look import Look
 
 # What a finding blocks: the requirements of aether_quorum_check that fail because of it.
 COMPLETE, BOTH = ("complete",), ("complete", "majority")
@@ -37,24 +35,24 @@ UNKNOWN_ID = (
 
 SYMPTOMS = {
     "foreign": (
-        "%s follows the leader %s, which neither the inventory nor a peer list names. That node may"
+        "follows the leader %s, which neither the inventory nor a peer list names. That node may"
         " belong to another cluster."
     ),
     "runs_twice": (
-        "%s runs twice, at %s and at %s. Two nodes with one id must never run. Stop the wrong one"
+        "runs twice, at %s and at %s. Two nodes with one id must never run. Stop the wrong one"
         " for good: systemctl disable --now aether aether-keeper on its host. If it was replaced,"
         " run replace_node with aether_old_host."
     ),
-    "wrong_id": "The endpoint of %s (%s) answers as %s. Correct its address or its node id.",
-    "down": "%s: no endpoint answers.",
-    "not_ready": "%s answers but is not ready.",
-    "no_state": "%s is out of sync: %s.",
-    "no_quorum": "%s has no quorum: it sees too few ready members.",
-    "no_leader": "%s knows no leader.",
-    "dead_leader": "%s follows %s, which does not answer.",
-    "not_on_duty": "%s is %s.",
-    "split_views": "%s does not see %s, which answers: the views are split.",
-    "lists_differ": "The peer list of %s differs from the inventory: %s. Its majority is of %d.",
+    "wrong_id": "(%s) answers as %s. Correct its address or its node id.",
+    "down": "no endpoint answers.",
+    "not_ready": "answers but is not ready.",
+    "no_state": "is out of sync: %s.",
+    "no_quorum": "has no quorum: it sees too few ready members.",
+    "no_leader": "knows no leader.",
+    "dead_leader": "follows %s, which does not answer.",
+    "not_on_duty": "is %s.",
+    "split_views": "does not see %s, which answers: the views are split.",
+    "lists_differ": "differs from the inventory: %s. Its majority is of %d.",
     "two_leaders": "The members do not agree on one leader: %s.",
     "state_evidence_none": (
         "There is no blueprint and no changed threshold by which members can be compared."
@@ -69,36 +67,14 @@ SYMPTOMS = {
     ),
     "would_not_survive": "Without %s, only %d of %d members in sync would have a quorum (%s).",
 }
+OPENINGS = {
+    "down": LABEL,
+    "wrong_id": Opening("The endpoint of {names}"),
+    "lists_differ": Opening("The peer list of {names}"),
+}
 
 
-class Member(NamedTuple):
-    """One member, judged by its own answers. ``led``: it follows the leader that others name."""
-
-    id: str
-    answers: bool = False
-    ready: bool = False
-    has_quorum: bool = False
-    has_state: bool = False
-    led: bool = False
-    state: str | None = None
-
-    @property
-    def trouble(self) -> str:
-        """Why it is not healthy, in a few words. Empty if it is."""
-        texts = ("does not answer", "not ready", "out of sync", "no quorum", "no leader")
-        is_well = (self.answers, self.ready, self.has_state, self.has_quorum, self.led)
-        return next((text for text, well in zip(texts, is_well) if not well), "")
-
-    @property
-    def in_sync(self) -> bool:
-        return self.trouble in ("", "no leader")
-
-    @property
-    def healthy(self) -> bool:
-        return not self.trouble
-
-
-def symptoms(look: Look) -> Iterator[Finding]:
+def symptoms(look: Health) -> Iterator[Finding]:
     """All findings about single members and their differences, causes first."""
     yield from _of_endpoints(look)
     for view in look.answering:
@@ -110,18 +86,19 @@ def symptoms(look: Look) -> Iterator[Finding]:
 def _found(
     code: str, node: str | None, *words: object, blocks: tuple[str, ...] = COMPLETE
 ) -> Finding:
-    """``node``: the first word of the sentence. None if it is about all members."""
-    sentence = SYMPTOMS[code] % ((node, *words) if node else words)
-    return Finding(code, sentence, node=node, blocks=blocks)
+    """``node``: the subject. None if it is about all members."""
+    problem = SYMPTOMS[code] % words
+    if node is None:
+        return Finding(code, problem, blocks=blocks)
+    return about(node, code, problem, OPENINGS.get(code, EACH), node=node, blocks=blocks)
 
 
-def _of_endpoints(look: Look) -> Iterator[Finding]:
+def _of_endpoints(look: Health) -> Iterator[Finding]:
     """Endpoints that cannot be read or answer with another id, and members without an endpoint."""
     named = {view.name for view in look.views}
     for view in look.views:
         if view.trouble is not None:
-            text = "%s: %s" % (view.id, view.trouble.text)
-            yield Finding(view.trouble.kind, text, node=view.id, blocks=COMPLETE)
+            yield replace(view.trouble.of(view.id), blocks=COMPLETE)
         elif finding := wrong_identity(look, view):
             yield finding
     for node in look.ids:
@@ -129,7 +106,7 @@ def _of_endpoints(look: Look) -> Iterator[Finding]:
             yield _found("down", node)
 
 
-def wrong_identity(look: Look, view: View) -> Finding | None:
+def wrong_identity(look: Health, view: View) -> Finding | None:
     """Say which id answers at an endpoint, if the inventory expects another one there."""
     node = view.node_id
     if view.trouble is not None:
@@ -147,7 +124,7 @@ def wrong_identity(look: Look, view: View) -> Finding | None:
     return _found("wrong_id", view.name, view.endpoint, node)
 
 
-def _of_member(look: Look, view: View) -> Iterator[Finding]:
+def _of_member(look: Health, view: View) -> Iterator[Finding]:
     """Why a member that answers is not healthy."""
     node, leader, member = view.id, view.leader, look.members[view.id]
     if not member.ready:
@@ -170,7 +147,7 @@ def _of_member(look: Look, view: View) -> Iterator[Finding]:
         yield _found("not_on_duty", node, member.state, blocks=())
 
 
-def _of_cluster(look: Look) -> Iterator[Finding]:
+def _of_cluster(look: Health) -> Iterator[Finding]:
     if len(look.leaders) > 1:
         naming = [view for view in look.answering if view.leader in look.leaders]
         said = ["%s names %s" % (view.id, view.leader) for view in naming]

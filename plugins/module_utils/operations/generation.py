@@ -20,7 +20,7 @@ from ..cluster.extra_instances import Extra
 from ..cluster.host import Host
 from ..cluster.libraries import Library
 from ..cluster.look import Look
-from ..cluster.model import View
+from ..cluster.model import Trouble, View
 from ..cluster.needs import Manifest, MemberSettings, Needs
 from ..cluster.plan import Plan, Step, Want
 from ..cluster.routes import Routing
@@ -227,7 +227,7 @@ class SliceRules(Protocol):
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         """Keep those of the cluster's objections that no copied JAR can end."""
 
-    def member_settings(self) -> tuple[list[MemberSettings], dict[str, str]]:
+    def member_settings(self) -> tuple[list[MemberSettings], dict[str, Trouble]]:
         """Read the settings of the reliable members, and why some do not tell them."""
 
     def repositories(self, members: Sequence[str]) -> list[str]:

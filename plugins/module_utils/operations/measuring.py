@@ -15,6 +15,7 @@ from ..api.client import EndpointTrouble
 from ..cluster.counters import Counters
 from ..cluster.load import Load, Machine, Reading, in_window
 from ..cluster.look import Look
+from ..cluster.model import Trouble
 from .session import Session
 
 IDLE_WINDOW = 0.2  # seconds
@@ -34,7 +35,7 @@ def measure(
     asked = [node for node in ids if look.view(node)]
     watch = partial(_readings, session, window / periods, periods)
     readings = dict(zip(asked, session.client.ask_all(watch, asked)))
-    absent = [Reading(trouble="no endpoint answers.", down=True)]
+    absent = [Reading(trouble=Trouble("down", "no endpoint answers."))]
     return [in_window(node, readings.get(node, absent), machines.get(node)) for node in ids]
 
 
@@ -71,7 +72,7 @@ def _readings(session: Session, pause: float, periods: int, node: str) -> list[R
         try:
             readings.append(_reading(session, node))
         except EndpointTrouble as error:
-            readings.append(Reading(trouble=error.trouble.text, down=error.trouble.kind == "down"))
+            readings.append(Reading(trouble=error.trouble))
             if error.trouble.kind == "hanging":  # each further try would take as long
                 break
     return readings

@@ -13,6 +13,7 @@ from ..basics.findings import Finding
 from ..basics.options import options
 from ..basics.text_files import toml
 from ..cluster.blueprints import Blueprint
+from ..cluster.model import Trouble
 from ..cluster.needs import Route, settings_in
 from ..cluster.open_routes import already_open, beyond_consent
 from ..saving.blueprint_files import from_note, note_of
@@ -30,7 +31,7 @@ def public_members(session: Session) -> list[str]:
     """List the members that open protected routes. Raises AetherError if one in sync is silent."""
     members, troubles = _ask_for_access(session)
     for member in troubles.keys() & session.last.reliable_ids:
-        raise AetherError("no_member_answers", troubles[member])
+        raise AetherError("no_member_answers", troubles[member].text)
     return members
 
 
@@ -79,7 +80,7 @@ def _has_overrides(blueprint: Blueprint) -> bool:
     return isinstance(security, dict) and bool(security.get("overrides"))
 
 
-def _ask_for_access(session: Session) -> tuple[list[str], dict[str, str]]:
+def _ask_for_access(session: Session) -> tuple[list[str], dict[str, Trouble]]:
     """Return the members with aether_app_access: public, and why some do not tell.
 
     In that mode the management port demands a key, so a task without one need not ask.

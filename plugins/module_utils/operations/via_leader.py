@@ -19,6 +19,7 @@ from ..basics.causes import as_lines, explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
 from ..cluster.look import Look
+from ..cluster.model import Trouble
 from ..cluster.refusals import causes_first
 from ..host.config.config_rules import KEY_ROLES
 from .session import Question, Session
@@ -53,7 +54,8 @@ def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
         text = f"{REFUSED} {explain(refusals)}"
     else:
         text = "\n".join([REFUSED, *as_lines(refusals)])
-    return AetherError("refused", text, refusals=[r.as_data() for r in refusals], **data)
+    as_data = [{**refusal.as_data(), "commands": list(refusal.commands)} for refusal in refusals]
+    return AetherError("refused", text, refusals=as_data, **data)
 
 
 def bad_input(findings: Sequence[str]) -> AetherError:
@@ -78,7 +80,7 @@ def ask(session: Session, question: Question, *more: Any, members: Sequence[str]
 
 def ask_members(
     session: Session, members: Sequence[str], question: Question, *more: Any
-) -> tuple[Data, dict[str, str]]:
+) -> tuple[Data, dict[str, Trouble]]:
     """(answers, troubles), by member. All are asked at the same time."""
 
     def ask_one(member: str) -> Any:
@@ -88,7 +90,7 @@ def ask_members(
             return error
 
     told = dict(zip(members, session.client.ask_all(ask_one, members)))
-    troubles = {m: str(told.pop(m)) for m in members if isinstance(told[m], EndpointTrouble)}
+    troubles = {m: told.pop(m).trouble for m in members if isinstance(told[m], EndpointTrouble)}
     return told, troubles
 
 

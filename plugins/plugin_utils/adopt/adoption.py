@@ -82,10 +82,10 @@ class Member:
 
     def problems(self) -> Iterator[Data]:
         yield from self.node.problems()
-        for error in NodeFiles(self.variables).configuration.errors:
-            name = error.split()[1] if error.startswith("aether_config: ") else ""
+        configuration = NodeFiles(self.variables).configuration
+        for error in configuration.errors:
             text = "The inventory cannot have all of %s. %s" % (self.facts["config"], error)
-            yield {"sentence": text, "name": name or "aether_app_access"}
+            yield {"sentence": text, "name": configuration.settings.get(error, "aether_app_access")}
 
     def as_data(self) -> Data:
         facts = self.facts

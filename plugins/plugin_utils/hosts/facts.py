@@ -162,7 +162,7 @@ def check_problem(variables: HostVariables) -> str:
         path = value_of("aether_check_path", variables)
         checked_headers(path or "", value_of("aether_check_headers", variables) or {})
     except AetherError as error:
-        return error.message.replace("check_", "aether_check_", 1)
+        return error.message
     return ""
 
 

@@ -17,7 +17,6 @@ from itertools import product
 from typing import Any
 
 from ansible import context
-from ansible.errors import AnsibleError
 
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data, with_code
@@ -29,7 +28,15 @@ from .cluster_group import GROUP, cluster_group, own_group
 from .default_key import default_key
 from .own_facts import without_own_facts
 from .run_options import access_options
-from .variables import HostVariables, Variables, of_nodes, options, value_of, wrong_variables
+from .variables import (
+    BadInventory,
+    HostVariables,
+    Variables,
+    of_nodes,
+    options,
+    value_of,
+    wrong_variables,
+)
 
 Member = Data
 
@@ -83,7 +90,7 @@ def refuse_defaults_of_roles(task_vars: Mapping[str, Any]) -> None:
             f"No changes were made. {host.host} has aether_instance, and the defaults of a role"
             " hide its settings. Import pragmatica.aether.check_inventory before this play."
         )
-        raise AnsibleError(with_code(message, "bad_inventory"))
+        raise BadInventory(with_code(message, "bad_inventory"))
 
 
 class Inventory:
@@ -106,7 +113,7 @@ class Inventory:
         self.hosts = list(HostResults(task_vars).present_hosts or self.groups.get(self.group, ()))
         if len(self.hosts) > MEMBERS.most:
             mistake = f"the group {self.group} {MEMBERS.exceeded}"
-            raise AnsibleError(with_code(REFUSED % mistake, "bad_inventory"))
+            raise BadInventory(with_code(REFUSED % mistake, "bad_inventory"))
         refuse_defaults_of_roles(task_vars)
 
     @property
@@ -180,7 +187,7 @@ def members(hostvars: Any, hosts: Iterable[str]) -> list[Member]:
     found = members_of([HostVariables(hostvars, host) for host in hosts])
     if not found:
         text = REFUSED % "the group of the cluster, aether_group, has no host"
-        raise AnsibleError(with_code(text, "bad_inventory"))
+        raise BadInventory(with_code(text, "bad_inventory"))
     return found
 
 
@@ -200,7 +207,7 @@ def members_of(hosts: Sequence[HostVariables]) -> list[Member]:
         if not LOOPBACK.fullmatch(member["address"])
     ]
     if wrong:
-        raise AnsibleError(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
+        raise BadInventory(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
     return found
 
 

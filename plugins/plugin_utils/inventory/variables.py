@@ -323,6 +323,10 @@ FORMS: dict[str, Callable[[Any], Any]] = {
 }
 
 
+class BadInventory(AnsibleError):  # type: ignore[misc,unused-ignore]
+    """A variable of the user has a value that cannot be used."""
+
+
 def refusing(function: Callable[..., Any]) -> Callable[..., Any]:
     """The function, with ValueError turned into an error of Ansible."""
 
@@ -371,7 +375,7 @@ class HostVariables(UserDict[str, Any]):
         wrong = self.wrong(name)
         if wrong:
             text = "%s of %s %s." % (name, self.host, wrong)
-            raise AnsibleError(with_code(text, "bad_inventory"))
+            raise BadInventory(with_code(text, "bad_inventory"))
         return self._typed[name]
 
     def wrong(self, name: str) -> str | None:

@@ -147,7 +147,7 @@ def _usable_probe(inventory: Inventory, sources: Sequence[HostVariables]) -> Dat
     try:
         return {"path": path, "headers": checked_headers(path, headers)}
     except AetherError as error:
-        raise ValueError(error.message.replace("check_", "aether_check_", 1)) from None
+        raise ValueError(error.message) from None
 
 
 def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alone: bool) -> Side:

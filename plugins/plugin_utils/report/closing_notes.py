@@ -117,9 +117,8 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     if shown == OF_APRIL.name:  # only their JARs tell them apart
         version = installed_versions(run, done) or shown
     preflight = run.own.preflight_findings
-    named = [finding["message"] for finding in preflight if finding["code"] == "release"]
-    is_named = bool(named) and all(text.endswith(" %s." % version) for text in named)
-    instead = {VERSION_LINE % shown: [] if is_named else [VERSION_LINE % version]}
+    named = {finding["evidence"] for finding in preflight if finding["code"] == "release"}
+    instead = {VERSION_LINE % shown: [] if named == {version} else [VERSION_LINE % version]}
     table = [new for line in status["table"] for new in instead.get(line, [line])]
     if variables.get("ansible_check_mode"):
         return table

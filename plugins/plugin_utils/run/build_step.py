@@ -18,6 +18,7 @@ from ...module_utils.cluster.serving_capacity import needs_each_instance, restor
 from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.notes.maintenance import MARK
+from ...module_utils.operations.members.old_member import its_stop
 from ..inventory.graceful import is_graceful
 from ..inventory.variables import Variables, value_of
 from ..run_state import HeldLock, HostResults, RunState
@@ -105,13 +106,8 @@ def build_plain_restart(run: RunState, variables: Variables) -> MemberStep:
 def build_step_of_old_host(run: RunState, variables: Variables) -> MemberStep:
     """Build the stop of the member that is replaced, which comes before the steps of the plan."""
     plan = RunState(run.hostvars, run.own.planned_on).plan
-    node = str(variables["aether_replace"])
-    running = tuple(sorted({node, *plan.baseline}))
-    successors = [step.node_id for step in plan.steps if step.new or step.node == node]
-    planned = Step(node, "stop", peers=running, host=run.host, drain=True, running=running)
-    if any(successors):  # such a drain ends the process, so it follows the reservation
-        planned = replace(planned, drain=False, successor=successors[0])
-    return replace(build_step(run, planned, variables), stays_member=False)
+    stop = its_stop(str(variables["aether_replace"]), plan.baseline, plan.steps)
+    return replace(build_step(run, replace(stop, host=run.host), variables), stays_member=False)
 
 
 def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None:

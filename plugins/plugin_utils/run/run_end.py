@@ -12,12 +12,10 @@ from dataclasses import dataclass
 
 from ansible import constants as C
 
-from ...module_utils.basics.causes import once_each
 from ...module_utils.basics.errors import with_code
 from ...module_utils.cluster.placement import vanished
 from ...module_utils.cluster.refusals import ASK_STATUS, found
 from ...module_utils.cluster.report import short
-from ...module_utils.operations.applications.counts import NO_CHANGE
 from ...module_utils.operations.repair_log import RepairLog
 from ...module_utils.operations.step_log import StepLog
 from ..inventory.graceful import is_graceful
@@ -180,9 +178,8 @@ def scaled_slices(run: RunState) -> list[str]:
     scaling = run.own.scaling
     if not scaling.get("changed"):
         return []
-    verdict, *remarks = scaling["msg"].splitlines()
-    # After a removal the counts have fallen earlier, and only minimums change here.
-    return remarks if verdict == NO_CHANGE else [verdict, *remarks]
+    # After a removal the counts have fallen earlier. Only minimums change here, without a verdict.
+    return list(filter(None, [scaling["verdict"], *scaling["remarks"]]))
 
 
 def requirement(run: RunState) -> str:
@@ -197,7 +194,7 @@ def left_down(run: RunState) -> list[str]:
 
 def unsettled(run: RunState) -> list[str]:
     """Return the sentences of the last status about slices that have not settled."""
-    return once_each(run.own.status.get("unsettled", ()))
+    return list(run.own.status.get("unsettled", ()))
 
 
 def vanished_slices(run: RunState) -> list[str]:

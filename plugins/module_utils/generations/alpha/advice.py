@@ -9,11 +9,13 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from ...basics.findings import Finding
+from ...cluster import refusals
 from ...cluster.look import Look
 from ...cluster.plan import Want
-from ...cluster.refusals import MOST, REFUSALS, SMALLEST
+from ...cluster.refusals import MOST, SMALLEST
 from ...cluster.remedies import REMEDIES, play_for
-from ...operations.status.attention import ToFix, of_nodes
+from ...operations.status.attention import flagged, of_nodes
 from ...operations.status.drains import mark_drained
 from ...operations.status.lost_members import (
     ON_NEW_HOSTS,
@@ -47,7 +49,7 @@ NEW_HOSTS = (
     " inventory with new ones, under %s."
 )
 WORKER = (
-    "%s is a worker and no member, so it runs nothing: the cluster had as many members as core_max"
+    "is a worker and no member, so it runs nothing: the cluster had as many members as core_max"
     " says. Take core_max out of aether_config, and CORE_MAX out of aether_extra_env."
 )
 
@@ -61,10 +63,10 @@ class Advice:
 
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
-    ) -> list[ToFix]:
+    ) -> list[Finding]:
         return mark_drained(of_members(look, workers, hosts_up), look)
 
-    def of_changes(self, look: Look) -> list[ToFix]:
+    def of_changes(self, look: Look) -> list[Finding]:
         return []
 
     def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
@@ -74,24 +76,25 @@ class Advice:
         return None
 
 
-def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = ()) -> list[ToFix]:
+def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = ()) -> list[Finding]:
     """At most one entry for each member: the first finding, because it causes the others."""
     lists = {view.id: view.core_nodes for view in look.answering if view.core_nodes}
     if outdated := outdated_nodes(lists):  # beside them, healthy members seem to be at fault
-        stop = of_nodes("outdated_node", outdated, REFUSALS["outdated_node"])
-        return stop if len(look.listed) % 2 else [*stop, ToFix("outdated_node", ONE_MORE_TO_ADD)]
+        stop = refusals.found(outdated_node=outdated)
+        return stop if len(look.listed) % 2 else [*stop, flagged("outdated_node", ONE_MORE_TO_ADD)]
     members = members_of(lists, look.ids) if lists else look.ids
     new = [i for i in look.ids if i not in members]
     to_add = [i for i in new if i not in workers]
     joined_first = short_lists(lists, look.ids)
-    causes: dict[str | None, ToFix] = {
-        node: ToFix("not_added" if node in new else "worker", WORKER % node) for node in workers
-    }
+    causes: dict[str | None, Finding] = {}
+    for node in workers:
+        worker = flagged("not_added" if node in new else "worker", WORKER)
+        causes[node] = replace(worker, subjects=(node,))
     explains_lists = to_add or joined_first or look.absent or workers
     for reason in look.reasons:
         of_lists = reason.code == "lists_differ" and explains_lists
         if reason.code in REMEDIES and reason.node not in new and not of_lists:
-            causes.setdefault(reason.node, ToFix(reason.code, reason.sentence))
+            causes.setdefault(reason.node, reason)
     if look.absent_running:  # what else differs from such an inventory means nothing
         return [outdated_inventory(look.absent_running), *causes.values()]
     if look.holds("majority") and joined_first and not look.absent:
@@ -103,7 +106,7 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     # Only members that are down count: the problems of the others result from that.
     down = [m.id for m in look.members.values() if m.id in causes and not m.answers]
     found = [causes[i] for i in down] or [
-        entry._replace(code="no_majority") if play_for(entry.code) else entry
+        replace(entry, code="no_majority") if play_for(entry.code) else entry
         for entry in causes.values()
     ]
     can_recover = len(down) < len(look.members) and all(play_for(entry.code) for entry in found)
@@ -113,7 +116,7 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
         if look.absent:  # site needs all in the inventory
             return [recovery]
         if down and set(down) <= {*look.moved}.intersection(look.empty_hosts):
-            return [ToFix("lost_for_good", f"{ON_NEW_HOSTS % ', '.join(down)} {ONLY_RECOVERY}")]
+            return [flagged("lost_for_good", f"{ON_NEW_HOSTS % ', '.join(down)} {ONLY_RECOVERY}")]
         if hosts_up and unreachable:
             others = [causes[node] for node in down if node not in unreachable]
             return [*others, start_of_unreachable(unreachable, has_majority=False), recovery]
@@ -122,8 +125,8 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
 
 
 def _with_majority(
-    look: Look, causes: Mapping[str | None, ToFix], new: Sequence[str], hosts_up: Collection[str]
-) -> list[ToFix]:
+    look: Look, causes: Mapping[str | None, Finding], new: Sequence[str], hosts_up: Collection[str]
+) -> list[Finding]:
     """Add the change of members that the inventory asks for to the ``causes`` of each member."""
     if look.absent:
         return [_of_absent(look, new), *causes.values()]
@@ -141,7 +144,7 @@ def _with_majority(
         advice = replacement_of_unreachable(replaced, new, needs_old_ids)
     elif new:  # add_node also starts the members that are down, and site would refuse
         sentence = NOT_ADDED if len(look.listed) % 2 else f"{NOT_ADDED} {ONE_MORE}"
-        others = [e._replace(code="not_added") if e.code == "down" else e for e in causes.values()]
+        others = [replace(e, code="not_added") if e.code == "down" else e for e in causes.values()]
         return [*others, *of_nodes("not_added", new, sentence), *_removal(look, new)]
     elif hostless:
         replaced = hostless
@@ -151,13 +154,13 @@ def _with_majority(
     return [advice, *(entry for node, entry in causes.items() if node not in replaced)]
 
 
-def _removal(look: Look, nodes: Sequence[str]) -> list[ToFix]:
+def _removal(look: Look, nodes: Sequence[str]) -> list[Finding]:
     """Peer lists that differ in these nodes do not tell a growth from a removal."""
     is_begun = any(set(nodes).intersection(view.core_nodes) for view in look.answering)
     return of_nodes("unfinished_removal", nodes, REMOVAL) if is_begun else []
 
 
-def _of_absent(look: Look, new: Sequence[str]) -> ToFix:
+def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     """Choose what the planner accepts for dead members that the inventory lacks."""
     dead = look.absent
     removing = Want("remove", remove=dead, gone=dead, unreachable=dead)
@@ -176,17 +179,17 @@ def _takes_new_id(look: Look) -> bool:
     return not plan_changes(look, replacing).refusals
 
 
-def _recovery(look: Look, unreachable: Sequence[str]) -> ToFix:
+def _recovery(look: Look, unreachable: Sequence[str]) -> Finding:
     """The playbook refuses to leave too few members, or an even number."""
     left = len(look.ids) - len(unreachable)
     gone = [*unreachable, *look.absent]
     if not gone:
-        return ToFix("lost_for_good", RECOVER)
+        return flagged("lost_for_good", RECOVER)
     sentence = f"{ABSENT % ', '.join(look.absent)} {RECOVER}" if look.absent else RECOVER
     if left >= SMALLEST and left % 2:
-        return ToFix("lost_hosts", sentence, {"nodes": ",".join(gone)})
+        return flagged("lost_hosts", sentence, nodes=",".join(gone))
     ids = "new node ids" if look.absent else "the same node ids"
     sentence += " " + NEW_HOSTS % (", ".join(gone), ids)
     if look.absent:
-        return ToFix("lost_members", sentence, {"nodes": ",".join(gone)})
-    return ToFix("lost_for_good", sentence)
+        return flagged("lost_members", sentence, nodes=",".join(gone))
+    return flagged("lost_for_good", sentence)

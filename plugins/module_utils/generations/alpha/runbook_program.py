@@ -16,6 +16,7 @@ from ...api.endpoints import EndpointTrouble
 from ...api.routing import Way
 from ...basics.errors import AetherError
 from ...basics.names import is_artifact
+from ...basics.option_names import named
 from ...basics.waiting import SOON, Polled
 from ...cluster.slice_plan import SlicePlan
 from ...host.relay import CHUNK, in_background
@@ -74,9 +75,9 @@ def scale_with_program(session: Session, program: str, artifact: str, instances:
     except OSError as error:
         text = (
             "The program '%s' cannot be started where the task runs (%s). Install it there, or set"
-            " its path with the option 'cli'."
+            " its path with %s."
         )
-        raise AetherError("no_cli", text % (program, error)) from error
+        raise AetherError("no_cli", text % (program, error, named("cli"))) from error
     said = " ".join(done.stdout.decode("utf-8", "replace").split())[-300:]
     before = session.last.layout.hosts.get(artifact)
 

@@ -14,6 +14,7 @@ from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document
 from ...cluster.delivery import Sections
 from ...cluster.libraries import Library
+from ...cluster.model import Trouble
 from ...cluster.needs import (
     Manifest,
     MemberSettings,
@@ -61,10 +62,11 @@ class SliceRules:
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         return objections
 
-    def member_settings(self) -> tuple[list[MemberSettings], dict[str, str]]:
+    def member_settings(self) -> tuple[list[MemberSettings], dict[str, Trouble]]:
         session = self.session
         if not session.dialect.SHOWS_STATE:
-            return [], dict.fromkeys(able(session), "this API does not show the application's port")
+            hidden = Trouble("not_aether", "this API does not show the application's port.")
+            return [], dict.fromkeys(able(session), hidden)
         settings, troubles = ask_members(session, able(session), session.dialect.member_settings)
         return list(settings.values()), troubles
 

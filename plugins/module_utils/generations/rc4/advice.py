@@ -7,12 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
+from ...basics.findings import Finding
 from ...basics.release import RC4
 from ...basics.times import utc
 from ...cluster.look import Look
 from ...cluster.remedies import REMEDIES, play_for
-from ...operations.status.attention import ToFix, of_nodes
+from ...operations.status.attention import flagged, of_nodes
 from ...operations.status.lost_members import outdated_inventory, removal, replacement
 from .ids import name_in
 from .node import Node
@@ -48,12 +50,12 @@ class Advice:
 
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
-    ) -> list[ToFix]:
-        wrong = [ToFix(r.code, r.sentence) for r in look.reasons if r.code in OF_SETUP]
+    ) -> list[Finding]:
+        wrong = [reason for reason in look.reasons if reason.code in OF_SETUP]
         down, running = _down(look), [view.id for view in look.answering]
         if self.is_halted(look):
             silent = of_nodes("down", [node for node in down if node not in hosts_up], SILENT)
-            return [ToFix("halted", HALTED), *(silent if hosts_up else ())]
+            return [flagged("halted", HALTED), *(silent if hosts_up else ())]
         voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
         new = [node for node in look.ids if voters and node not in voters]
         gone = [node for node in down if node not in new]
@@ -73,16 +75,16 @@ class Advice:
         seats = [_of_absent(look, new)] if look.absent else of_nodes("not_added", new, NO_SEAT)
         return [*wrong, *absent, *_unhealthy(look, new), *seats]
 
-    def of_changes(self, look: Look) -> list[ToFix]:
+    def of_changes(self, look: Look) -> list[Finding]:
         seats = Seats(look)
         record = seats.open
-        found = [ToFix("idle_member", finding.sentence) for finding in seats.idle()]
+        found = list(seats.idle())
         if record and seats.is_used_up():
             why = record.reason or record.phase
-            found.append(ToFix("cannot_replace", BLOCKS % (record.old, record.new, why)))
+            found.append(flagged("cannot_replace", BLOCKS % (record.old, record.new, why)))
         elif record:
             text = OPEN % (record.old, record.new, record.phase, utc(record.ends))
-            found.append(ToFix("replacing", text))
+            found.append(flagged("replacing", text))
         return found
 
     def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
@@ -95,7 +97,7 @@ class Advice:
         return len(_down(look)) == len(look.ids)
 
 
-def _of_absent(look: Look, new: Sequence[str]) -> ToFix:
+def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     """Advise on dead members that the inventory lacks. A cluster replaces only one of them."""
     dead = sorted(map(name_in, look.absent))
     can_replace = len(dead) == len(new) == 1 and not Seats(look).is_used_up()
@@ -109,17 +111,17 @@ def _down(look: Look) -> list[str]:
     return [node for node in look.ids if node in down]
 
 
-def _unhealthy(look: Look, new: Collection[str]) -> list[ToFix]:
+def _unhealthy(look: Look, new: Collection[str]) -> list[Finding]:
     """The first finding of each member that runs, because it causes the others."""
-    causes: dict[str | None, ToFix] = {}
+    causes: dict[str | None, Finding] = {}
     for reason in look.reasons:
-        code, sentence = reason.code, reason.sentence
+        code, remedy = reason.code, ""
         if code not in REMEDIES or code in (*OF_SETUP, "down", "lists_differ"):
             continue
         if not play_for(code, RC4):
-            sentence += f" {ENDS if code == 'not_on_duty' else STOP_IT}"
+            remedy = ENDS if code == "not_on_duty" else STOP_IT
         elif Seats(look).is_used_up():
             code = "cannot_replace"
         if reason.node not in new:
-            causes.setdefault(reason.node, ToFix(code, sentence))
+            causes.setdefault(reason.node, replace(reason, code=code, remedy=remedy))
     return list(causes.values())

@@ -13,6 +13,7 @@ from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document
 from ...cluster.delivery import Sections
 from ...cluster.libraries import Library
+from ...cluster.model import Trouble
 from ...cluster.needs import Manifest, MemberSettings, Needs, doubts_about, newer_libraries
 from ...cluster.new_version import lost_messages
 from ...cluster.slice_plan import SlicePlan
@@ -52,7 +53,7 @@ class SliceRules:
         """A blueprint may be invalid until the members have its JARs."""
         return []
 
-    def member_settings(self) -> tuple[list[MemberSettings], dict[str, str]]:
+    def member_settings(self) -> tuple[list[MemberSettings], dict[str, Trouble]]:
         return configured.member_settings(self.session), {}
 
     def repositories(self, members: Sequence[str]) -> list[str]:

@@ -112,6 +112,7 @@ class Configuration(NamedTuple):
     ``toml``: the file. ``private``: whether it has a secret, so only the node may read it.
     ``environment``: variables with secrets, for the file that only root reads.
     ``errors``: sentences, each a reason to refuse. ``remarks``: what has no effect.
+    ``settings``: the setting or section of aether_config that an error is about, if any.
     """
 
     toml: str
@@ -119,6 +120,7 @@ class Configuration(NamedTuple):
     environment: dict[str, str]
     errors: list[str]
     remarks: list[str]
+    settings: dict[str, str]
 
 
 def past_limits(wanted: Tree) -> Iterator[str]:
@@ -148,19 +150,20 @@ def configure(  # pylint: disable=dangerous-default-value
     :param is_rc4: leave out the rules about sections of slices, known only of earlier releases.
     """
     given = dict(values(wanted))
-    errors = list(past_limits(wanted))
+    settings = {}
     remarks = []
     for name, value in given.items():
         error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
         if error:
-            errors.append("aether_config: %s %s." % (name, error))
+            settings[f"aether_config: {name} {error}."] = name
         elif without_effect:
             section = without_effect[1]
             when = (
                 "before Aether 1.0.0-rc4" if section in LATER_EFFECT else "in this Aether version"
             )
             remarks.append("aether_config: %s has no effect %s." % (section, when))
-    errors += [*(() if is_rc4 else _incomplete(given)), *_of_access(given, access, keys)]
+    settings.update(() if is_rc4 else _incomplete(given))
+    errors = [*past_limits(wanted), *settings, *_of_access(given, access, keys)]
     remarks += ["aether_config: " + d.overruled for d in databases(wanted, {}) if d.overruled]
     if access == "jwt" or access == "public" and keys:
         own = {**own, "app-http.security_mode": own.get("app-http.security_mode", "jwt")}
@@ -178,7 +181,7 @@ def configure(  # pylint: disable=dangerous-default-value
             written = json.dumps(value, ensure_ascii=False, default=str)
             sections[section] += "%s = %s\n" % (key, written)
     toml = HEAD + "\n".join("[%s]\n%s" % section for section in sections.items())
-    return Configuration(toml, private, environment, errors, remarks)
+    return Configuration(toml, private, environment, errors, remarks, settings)
 
 
 def values(tree: Tree, above: str = "") -> Iterator[tuple[str, Any]]:
@@ -294,20 +297,21 @@ def broken_rule(name: str, value: Any) -> str:
     return ""
 
 
-def _incomplete(given: Tree) -> Iterator[str]:
-    """Values that need another one."""
+def _incomplete(given: Tree) -> Iterator[tuple[str, str]]:
+    """Find values that need another one. Yields each error with its section."""
     for section in dict.fromkeys(name.rpartition(".")[0] for name in given):
         for pattern, needed in NEEDED.items():
             lacks = ", ".join(key for key in needed if "%s.%s" % (section, key) not in given)
             if lacks and re.fullmatch(pattern, section):
                 text = "aether_config: %s lacks %s, and Aether would not use it."
-                yield text % (section, lacks)
+                yield text % (section, lacks), section
         has_ipv6 = "://[" in str(given.get(section + ".async_url"))
         if has_ipv6 and re.fullmatch(DATABASE, section) and section + ".host" not in given:
-            yield (
+            text = (
                 "aether_config: Aether misreads the IPv6 address in %s.async_url. Use a name,"
-                " or give the address in %s.host as well, without brackets." % (section, section)
+                " or give the address in %s.host as well, without brackets."
             )
+            yield text % (section, section), section
 
 
 def _of_access(given: Tree, access: str, keys: bool) -> Iterator[str]:

@@ -15,8 +15,6 @@ from ...cluster.rollback import RollbackStep
 from .configuration import Configuration, Tree
 from .startup import Facts
 
-EXIT_WHEN_OUT_OF_HEAP = "-XX:+ExitOnOutOfMemoryError"
-
 
 class Setup(Protocol):
     """What the inventory says about one node (plugin_utils/render/node_files.py).

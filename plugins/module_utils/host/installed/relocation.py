@@ -35,8 +35,8 @@ REWRITTEN = ("aether.toml", SECRET_OPTIONS)  # a step gives them to the new user
 MOVED = "aether_%s changes, and %s stay in %s. Copy what is still needed to %s."
 
 
-def left_behind(given: Mapping[str, Any]) -> Iterator[str]:
-    """Sentences for the plan. ``given``: the options of _aether_host_info."""
+def left_behind(given: Mapping[str, Any]) -> Iterator[list[str]]:
+    """Yield changed variables with a sentence. ``given``: the options of _aether_host_info."""
     unit = UNIT % given["service"]
     if not is_own(unit):
         return
@@ -45,13 +45,13 @@ def left_behind(given: Mapping[str, Any]) -> Iterator[str]:
     new = {**given, "keeper_dir": given["state_dir"]}
     for name, contents in CONTENTS.items():
         if old.get(name) and os.path.realpath(old[name]) != os.path.realpath(new[name]):
-            yield MOVED % (name, contents, old[name], new[name])
+            yield [f"aether_{name}", MOVED % (name, contents, old[name], new[name])]
     for path in inside(old.get("config_dir", new["config_dir"]), *ENVIRONMENT_FILES):
         successor = os.path.join(new["config_dir"], os.path.basename(path))
         if _lines_of_others(path) - _lines_of_others(successor):
-            yield "the node loses the lines that others wrote into %s." % path
+            yield ["aether_config_dir", f"the node loses the lines that others wrote into {path}."]
     if old.get("user", new["user"]) != new["user"]:
-        yield from _of_user({**new, **old})
+        yield from (["aether_user", sentence] for sentence in _of_user({**new, **old}))
 
 
 def configured_ports(service: str) -> dict[str, int]:

@@ -27,8 +27,10 @@ from dataclasses import replace
 
 from ...basics.errors import with_code
 from ...basics.findings import ERROR, NOTE, WARNING, Finding
+from ...basics.option_names import named
 from ...basics.release import Release, refusal
 from ...basics.ssh_errors import NO_HOST_KEY, ssh_error
+from ...cluster.port_rules import lowest_port, unusable_port
 from ...cluster.refusals import MOST, SMALLEST
 from ...cluster.sizing import (
     MEMORY_SHARE,
@@ -98,7 +100,7 @@ def check_hosts(
 
 
 def _accepted(finding: Finding) -> Finding:
-    text = finding.sentence + " (Accepted by aether_preflight_accept.)"
+    text = f"{finding.sentence} (Accepted by {named('aether_preflight_accept')}.)"
     return replace(finding, problem=text, level=WARNING)
 
 
@@ -129,7 +131,8 @@ def _size(count: int, allow_even: bool) -> Iterator[Finding]:
         yield Finding(
             "size",
             f"{fact} It needs an odd number from {SMALLEST} to {MOST}, so put one more host into"
-            " aether_nodes. To allow an even number for some time, set aether_allow_even=true.",
+            " aether_nodes. To allow an even number for some time, set"
+            f" {named('aether_allow_even=true')}.",
         )
 
 
@@ -254,7 +257,7 @@ def _releases(entry: Entry) -> Iterator[Finding]:
         if data:
             why = refusal(subject, Release(**data))
             text = why or "%s %s." % (subject, data["name"])
-            yield Finding("release", text, level=ERROR if why else NOTE)
+            yield Finding("release", text, level=ERROR if why else NOTE, evidence=data["name"])
 
 
 def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:
@@ -288,7 +291,7 @@ def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:
 
 
 def _ports(facts: Entry) -> Iterator[Finding]:
-    lowest = facts["unprivileged_port_start"]
+    lowest = lowest_port(facts["unprivileged_port_start"], facts.get("drop_ins", ()))
     for port in facts["ports"]:
         where = "The %(name)s port %(port)d/%(protocol)s" % port
         if port["name"] == KEEPER:  # the cluster works without one
@@ -299,15 +302,13 @@ def _ports(facts: Entry) -> Iterator[Finding]:
         elif port["process"] == LISTENER:
             text = "%s is in use by another preflight. Run the playbook again in a minute."
             yield Finding("port_taken", text % where)
-        elif port["state"] == "other":
-            text = (
-                "%s is in use by %s (pid %d, unit %s). Stop that process, or choose another port."
-            )
-            holder = port["process"] or "a process", port["pid"], port["unit"] or "none"
-            yield Finding("port_taken", text % (where, *holder))
-        elif port["port"] < lowest:
-            text = "%s needs root, but the node runs as another user. Choose port %d or higher."
-            yield Finding("port_privileged", text % (where, lowest))
+        else:
+            holder = _holder(port) if port["state"] == "other" else ""
+            yield from unusable_port(where, port["port"], holder, lowest)
+
+
+def _holder(port: Entry) -> str:
+    return f"{port['process'] or 'a process'} (pid {port['pid']}, unit {port['unit'] or 'none'})"
 
 
 def _machine(facts: Entry, wants: Entry, members: int) -> Iterator[Finding]:

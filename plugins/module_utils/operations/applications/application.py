@@ -10,6 +10,7 @@ from textwrap import wrap
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
+from ...basics.option_names import named
 from ...basics.options import options
 from ...cluster.migrations import (
     COMPLETED,
@@ -31,6 +32,11 @@ NO_BASELINE = (
     "rejects a baseline while a migration runs, and once any has run. To repair a migration,"
     f" {SEE_MANUAL}."
 )
+VARIABLES = {
+    "retry": "aether_migration_retry",
+    "baseline": "aether_migration_baseline",
+    "allow": "aether_deploy_allow",
+}
 
 
 def run(params: Options, session: Session) -> Data:
@@ -38,7 +44,8 @@ def run(params: Options, session: Session) -> Data:
     ``write_failed``, ``no_member_answers``.
     """
     if params["retry"] and params["baseline"]:
-        raise bad_input(["'retry' runs a migration again, 'baseline' skips it. Give one of them."])
+        both = f"{named('retry')} runs a migration again, {named('baseline')} skips it."
+        raise bad_input([f"{both} Give one of them."])
     look, text, name = session.look(), "", params["retry"] or params["baseline"]
     applications, databases = list[Data](), list[Data]()
     tables: Data = {"application_table": [], "database_table": []}

@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.names import as_node_writes
+from ...basics.option_names import named
 from ...basics.text_files import read_text
 from ...cluster.blueprints import (
     Blueprint,
@@ -83,16 +84,21 @@ OPTION_RULES = {
     ],
 }
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
-USAGE = (
-    "Give 'artifact' and 'instances' to scale one slice; a blueprint as 'src', 'content',"
-    " or 'id' and 'slices'; 'slice_instances' alone; or the 'id' of a blueprint with state: absent."
-)
+VARIABLES = {"src": "aether_blueprint", "allow": "aether_deploy_allow"}
 DONE = {
     "scale": "scaled",
     "apply": "applied",
     "replace": "deleted and applied again",
     "delete": "deleted",
 }
+
+
+def usage() -> str:
+    return (
+        f"Give {named('artifact')} and {named('instances')} to scale one slice; a blueprint as"
+        f" {named('src')}, 'content', or 'id' and 'slices'; {named('slice_instances')} alone; or"
+        " the 'id' of a blueprint with state: absent."
+    )
 
 
 def run(params: Options, session: Session) -> Data:
@@ -103,7 +109,7 @@ def run(params: Options, session: Session) -> Data:
     params = {**params, **{n: as_node_writes(params[n]) for n in ("artifact", "id") if params[n]}}
     rule = rule_of(params)
     blueprint, remarks = read_options(params, session)
-    lack = "does not accept whole blueprints. Scale each slice with 'artifact'."
+    lack = f"does not accept whole blueprints. Scale each slice with {named('artifact')}."
     session.require(params["artifact"] or session.dialect.CAN_APPLY, lack)
     refusals = refused_overrides(session, blueprint) if blueprint else []
     if refusals and params["state"] == "present":
@@ -247,9 +253,9 @@ def read_options(params: Options, session: Session) -> tuple[Blueprint | None, l
         entries = [{**e, "minAvailable": e.get("min_available")} for e in params["slices"]]
         blueprint, found = from_data(params["id"], entries)
     elif not given:
-        found = [] if rule_of(params) else [USAGE]
+        found = [] if rule_of(params) else [usage()]
     elif "id" in given and params["state"] == "present":
-        found = [USAGE]
+        found = [usage()]
     elif "id" in given:  # of any version, if it has none
         version = ":1.0.0" if params["id"].count(":") == 1 else ""
         found = coordinate_findings(params["id"] + version, "id")

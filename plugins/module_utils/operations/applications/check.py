@@ -48,8 +48,9 @@ class Check(Requests):
 
     def before(self) -> Measured:
         """Without a path that the former version did not have, which proves nothing."""
-        found = measure(self.during("before"))
-        is_unknown = found.failed == found.requests and found.problem.startswith("404")
+        answers = self.during("before")
+        found = measure(answers)
+        is_unknown = found.failed == found.requests and any(one.status == 404 for one in answers)
         return measure(()) if is_unknown else found
 
     def begin_change(self, runs: bool) -> None:

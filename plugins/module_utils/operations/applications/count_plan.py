@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from ...basics.errors import Data, Options
+from ...basics.option_names import named
 from ...cluster.blueprints import Blueprint, Slice, made_of, with_counts
 from ...cluster.count_rule import (
     VARIABLE,
@@ -59,7 +60,7 @@ def rule_of(params: Options) -> CountRule:
     try:
         return read_rule(value)
     except ValueError as error:
-        raise bad_input([f"'slice_instances' is {value!r}. {error}."]) from error
+        raise bad_input([f"{named('slice_instances')} is {value!r}. {error}."]) from error
 
 
 def count_members(look: Look) -> int:

@@ -11,7 +11,6 @@ from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
 from dataclasses import replace
 
-from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...cluster.count_rule import CountRule, describe_changes
@@ -234,12 +233,12 @@ class _Scaling:
         changed = {a: count for a, count in after.items() if count != self._before[a]}
         shortfalls = self._shortfalls()
         reached = {a: count for a, count in changed.items() if a not in shortfalls}
-        verdict = "No slice has reached its count." if shortfalls else NO_CHANGE
+        verdict = "No slice has reached its count." if shortfalls else ""
         if reached:
             verb = "Would scale" if session.check_mode else "Scaled"
             verdict = f"{verb}: {describe_changes(self._before, reached)}."
         of_rollouts = [remark for rollout in self._rollouts for remark in rollout.outcome.remarks]
-        remarks = once_each([*self.remarks, *of_rollouts])
+        remarks = list(dict.fromkeys([*self.remarks, *of_rollouts]))
         remarks += shortfalls.values()
         if self._slow_slices(shortfalls):  # any other error has its own advice
             remarks.append(self.advice)
@@ -248,7 +247,8 @@ class _Scaling:
             session,
             session.last,
             changed=bool(changed or session.actions),
-            msg="\n".join([verdict, *remarks]),
+            msg="\n".join([verdict or NO_CHANGE, *remarks]),
+            verdict=verdict,
             remarks=remarks,
             diff={"before": self._before, "after": after},
             restart=self._rollouts[-1].member_to_restart() if is_stuck else "",

@@ -13,8 +13,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
+from ...basics.option_names import named
 from ...basics.options import options, required
 from ...cluster.failures import BEGUN
 from ...cluster.refusals import unsafe_to_write
@@ -46,6 +46,7 @@ ARGUMENT_SPEC = {
     **options(allow_downtime=False, allow_unplaceable=False, allow_starting=False),
     **options(allow_closed_routes=False, has_clients=True),
 }
+VARIABLES = {"allow": "aether_deploy_allow"}
 
 
 def run(params: Options, session: Session) -> Data:
@@ -109,7 +110,7 @@ class Deployer:
         return "is deployed"
 
     def announce(self) -> None:
-        for line in [*self.deployment.outage, *once_each(self.deployment.warnings)]:
+        for line in [*self.deployment.outage, *dict.fromkeys(self.deployment.warnings)]:
             self.session.say(line)
 
     def copy_jars(self) -> None:
@@ -173,7 +174,7 @@ class Deployer:
     def why_it_stays(self, former: Former) -> str:
         """Say why a version that has failed is not rolled back. Empty if it is."""
         if not self.params["auto_revert"]:
-            return "auto_revert is false"
+            return f"{named('auto_revert')} is false"
         if former.blueprint is None:
             return "there is no previous one"
         before = self.check.before()

@@ -13,9 +13,11 @@ from pathlib import Path
 from ...api.application import why_no_path
 from ...api.client import Endpoint, EndpointTrouble
 from ...api.endpoints import at_port
+from ...basics.causes import by_cause
 from ...basics.errors import AetherError, Options
 from ...basics.findings import Finding
 from ...basics.names import base
+from ...basics.option_names import named
 from ...cluster.blueprints import Blueprint, Document
 from ...cluster.count_rule import unheld_subscribers
 from ...cluster.migrations import Schema, earlier_baselines, pending, still_migrating
@@ -122,7 +124,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         *build.remarks,
         *of_counts,
         *plan.remarks,
-        *jar_plan.remarks,
+        *(cause.sentence for cause in by_cause(jar_plan.remarks)),
         *_unknown_ports(settings),
         *differences,
         *allowed,
@@ -147,7 +149,8 @@ def _plan(params: Options, session: Session) -> Deployment:
 def _checked_folders(params: Options) -> list[Path]:
     """Return where JARs are looked for. Raises AetherError with all that is wrong."""
     folders = params["jars"] or ()
-    mistakes = [f"'jars' has {f}, which is no directory." for f in folders if not Path(f).is_dir()]
+    missing = [folder for folder in folders if not Path(folder).is_dir()]
+    mistakes = [f"{named('jars')} has {folder}, which is no directory." for folder in missing]
     if mistake := why_no_path(params["check_path"]):
         mistakes.append(mistake)
     if mistakes:
@@ -188,7 +191,7 @@ def _plan_slices(
 def _read_settings(session: Session) -> list[MemberSettings]:
     settings, troubles = session.slice_rules.member_settings()
     if troubles:
-        raise AetherError("no_member_answers", next(iter(troubles.values())))
+        raise AetherError("no_member_answers", next(iter(troubles.values())).text)
     return settings
 
 

@@ -10,7 +10,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ...basics.findings import Finding
+from ...basics.findings import Finding, about
+from ...basics.option_names import named
 from ...cluster.needs import Manifest
 from ...cluster.refusals import ASK_STATUS
 from ...host.jars.archive import UnfitJar, verify
@@ -25,7 +26,7 @@ class JarPlan:
     copies: Mapping[str, Path] = field(default_factory=dict)  # the user's JARs that hosts lack
     manifests: Sequence[Manifest] = ()
     findings: Sequence[Finding] = ()
-    remarks: Sequence[str] = ()
+    remarks: Sequence[Finding] = ()
 
 
 def plan_jars(jars: Jars, build: Build) -> JarPlan:
@@ -47,11 +48,11 @@ def _on_other_hosts(jars: Jars) -> list[Finding]:
         checksums = jars.checksums(look.layout.on(node)).values()
         on_hosts = [by_node for by_node in checksums if any(by_node.values())]
         if on_hosts and not any(by_node.get(node) for by_node in on_hosts):
-            sentence = (
-                f"{node} runs slices whose JARs were not found on its host in the inventory, so it"
-                f" would lack the new ones. {ASK_STATUS}"
+            problem = (
+                "runs slices whose JARs were not found on its host in the inventory, so it would"
+                " lack the new ones."
             )
-            findings.append(Finding("jar_disk", sentence))
+            findings.append(about(node, "jar_disk", problem, remedy=ASK_STATUS))
     return findings
 
 
@@ -68,7 +69,7 @@ def _plan_slices(jars: Jars, build: Build, running: Collection[str]) -> Iterator
                     called.update(manifest.calls)
                     yield JarPlan(manifests=[manifest])
                 elif artifact not in running:
-                    advice = "Build it, or name its folder in aether_jars."
+                    advice = f"Build it, or name its folder in {named('aether_jars')}."
                     yield _missing(jars, artifact, build.search, advice)
                 if path and set(checksums.values()) != {sha1_of(path)}:
                     yield _plan_copy(jars, artifact, path, checksums, artifact in running)
@@ -92,11 +93,11 @@ def _plan_copy(
         return JarPlan({artifact: path}, findings=findings)
     if is_same_code(path, in_use):
         return JarPlan()
-    sentence = (
-        f"{artifact} runs with other code than its JAR in {path.parent} has, and a running slice"
-        " never loads it again. Build it with a new version, and name that in the blueprint."
+    problem = (
+        f"runs with other code than its JAR in {path.parent} has, and a running slice never loads"
+        " it again. Build it with a new version, and name that in the blueprint."
     )
-    return JarPlan(findings=[Finding("changed_jar", sentence)])
+    return JarPlan(findings=[about(artifact, "changed_jar", problem)])
 
 
 def _plan_libraries(
@@ -112,7 +113,7 @@ def _plan_libraries(
         if paths := search.files_of(artifact):
             yield _plan_library(jars, artifact, paths)
         elif artifact in for_starting and not jars.read(artifact):
-            advice = "Slices need this library: add ~/.m2/repository to aether_jars."
+            advice = f"Slices need this library: add ~/.m2/repository to {named('aether_jars')}."
             yield _missing(jars, artifact, search, advice)
     if starting:
         rules = jars.session.slice_rules
@@ -133,11 +134,12 @@ def _plan_library(jars: Jars, artifact: str, paths: Sequence[Path]) -> JarPlan:
 
 def _missing(jars: Jars, artifact: str, search: JarSearch, advice: str) -> JarPlan:
     """Refuse a JAR that is nowhere, unless the members may find it elsewhere."""
-    sentence = f"{artifact} is neither in {', '.join(map(str, search.folders))} nor on the hosts."
+    problem = f"is neither in {', '.join(map(str, search.folders))} nor on the hosts."
     if jars.missing([artifact]):
-        sentences = filter(None, [sentence, search.remarks.get(artifact), advice])
-        return JarPlan(findings=[Finding("no_jar", " ".join(sentences))])
-    return JarPlan(remarks=[f"{sentence} The nodes may find it elsewhere."])
+        problem = " ".join(filter(None, [problem, search.remarks.get(artifact)]))
+        return JarPlan(findings=[about(artifact, "no_jar", problem, remedy=advice)])
+    remark = about(artifact, "no_jar", f"{problem} The nodes may find it elsewhere.")
+    return JarPlan(remarks=[remark])
 
 
 def _merged(parts: Sequence[JarPlan]) -> JarPlan:

@@ -29,7 +29,7 @@ from ...api.client import EndpointTrouble
 from ...basics.checksums import checksum_of
 from ...basics.errors import AetherError
 from ...basics.files import sync
-from ...basics.findings import Finding
+from ...basics.findings import Finding, about
 from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
@@ -346,12 +346,12 @@ class Jars:
         if not self.is_uploaded or size < LARGEST_UPLOAD:
             return []
         text = (
-            "%s has %d MB, and the cluster's own repository takes less than 10. Set"
+            "has %d MB, and the cluster's own repository takes less than 10. Set"
             " aether_repositories: [local, builtin], run rolling_restart, and then this again"
             " on a controller that reaches the hosts: the members then look on their disks"
             " first."
         )
-        return [Finding("too_large", text % (artifact, size >> 20))]
+        return [about(artifact, "too_large", text % (size >> 20))]
 
     def not_taken(self, artifact: str, sha1: str, known: Mapping[str, str]) -> list[Finding]:
         """Why the cluster's own repository would refuse a JAR. ``known``: its ``checksums``."""
@@ -361,8 +361,8 @@ class Jars:
         why = self.session.dialect.upload_obstacle(_plain(artifact), overwrites)
         if not why:
             return []
-        text = "%s cannot be uploaded: the cluster's own repository %s. Give it another version."
-        return [Finding("other_content", text % (artifact, why))]
+        text = f"cannot be uploaded: the cluster's own repository {why}. Give it another version."
+        return [about(artifact, "other_content", text)]
 
     def _ask(self, nodes: Collection[str], request: str, **arguments: Any) -> dict[str, Any]:
         return self._values(self.disks.ask(nodes, request, **arguments)) if nodes else {}

@@ -62,7 +62,8 @@ def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy
     plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum, away)
     # The cluster itself refuses to scale so far.
     too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
-    return _if_writable(session, replace(plan, policy=policy, remarks=(*plan.remarks, *too_few)))
+    remarks = (*plan.remarks, *(finding.sentence for finding in too_few))
+    return _if_writable(session, replace(plan, policy=policy, remarks=remarks))
 
 
 def doubling_refusals(session: Session, counts: Mapping[str, int], policy: Policy) -> list[Finding]:
@@ -203,7 +204,7 @@ def _below_floor(session: Session, slices: Sequence[Slice]) -> list[Finding]:
     """Find counts that this Aether version does not take, by its sources."""
     floor = session.dialect.FLOOR
     return [
-        Finding("few_instances", sentence)
+        finding
         for entry in slices
-        for sentence in floor.findings(entry.artifact, entry.instances, entry.minimum)
+        for finding in floor.findings(entry.artifact, entry.instances, entry.minimum)
     ]

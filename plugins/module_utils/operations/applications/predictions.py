@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
+from ...basics.causes import by_cause
 from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
 from ...basics.names import base
@@ -54,12 +55,12 @@ def refusals_and_warnings(
     for finding in findings:
         is_allowed = finding.code in allowed and _can_be_allowed(finding)
         if is_allowed or finding.level == WARNING:
-            warnings.append(with_code(finding.sentence, finding.code))
+            warnings.append(finding)
         elif _can_be_allowed(finding) and finding.option in (None, CONSENT):
             refusals.append(replace(finding, option=override))
         else:
             refusals.append(finding)
-    return refusals, warnings
+    return refusals, [with_code(cause.sentence, cause.code) for cause in by_cause(warnings)]
 
 
 def _can_be_allowed(finding: Finding) -> bool:

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from functools import reduce
 
-from ...basics.causes import once_each
 from ...basics.errors import Data
+from ...basics.option_names import named
 from ...cluster.blueprints import Slice
 from ...cluster.report import short
 from ...cluster.slice_plan import Outcome, SlicePlan, as_shown
@@ -59,7 +59,7 @@ def deployment_result(
     remarks = [*deployment.warnings, *outcome.remarks]
     is_announced = session.progress is not None  # then the warnings were printed at the beginning
     unsaid = outcome.remarks if is_announced else remarks
-    lines = [head, *_report(session, deployment, outcome, requests), *once_each(unsaid)]
+    lines = [head, *_report(session, deployment, outcome, requests), *dict.fromkeys(unsaid)]
     result = _result(session, outcome, remarks, "\n".join(lines).strip(), is_predicted=True)
     release = {
         "version": deployment.name,
@@ -118,7 +118,7 @@ def _report(
             yield f"During the change, {_failed(requests['meanwhile'])}."
         yield f"After it, {_failed(requests['after'])}."
     elif not (requests or session.check_mode):
-        yield "The application itself was not checked. Set check_path for that."
+        yield f"The application itself was not checked. Set {named('check_path')} for that."
     for artifact, count in outcome.missing.items():
         wanted = outcome.plan.wanted[artifact]
         yield f"Warning: {short(artifact)} runs {wanted - count} of {wanted} instances."

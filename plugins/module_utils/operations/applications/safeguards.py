@@ -12,6 +12,7 @@ from dataclasses import replace
 from ...basics.errors import Options
 from ...basics.findings import ERROR, Finding
 from ...basics.names import base, version_of
+from ...basics.option_names import named
 from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan
 from .jars import Jars
@@ -71,6 +72,6 @@ def _unchecked(plan: SlicePlan, jars: Jars, params: Options) -> Iterator[Finding
         yield Finding(
             "no_check_path",
             f"Nothing would check the new version of {some(serving)}: to Aether, a version that"
-            " only answers 500 is healthy. Set aether_check_path to a path that answers a GET, so"
-            " that a bad version is rolled back.",
+            f" only answers 500 is healthy. Set {named('aether_check_path')} to a path that answers"
+            " a GET, so that a bad version is rolled back.",
         )

@@ -15,6 +15,7 @@ from dataclasses import replace
 
 from ...basics.findings import WARNING, Finding
 from ...cluster.host import Host
+from ...cluster.port_rules import lowest_port, unusable_port
 from ...cluster.setting_changes import setting_changes
 from ...cluster.sizing import heap_finding
 from ...host.system.ports import GOSSIP_OFFSET
@@ -24,8 +25,6 @@ MANAGEMENT, APPLICATION = "aether_management_port", "aether_app_http_port"
 CLUSTER, KEEPER = "aether_cluster_port", "aether_keeper_port"
 HEAP = re.compile(r"(?:-Xmx|-XX:MaxHeapSize=)(\d+)([kmgt]?)", re.I)
 INITIAL_HEAP = re.compile(r"(?:-Xms|-XX:(?:Initial|Min)HeapSize=)(\d+)([kmgt]?)", re.I)
-# The unit's own CapabilityBoundingSet is empty, and limits the first.
-FOR_LOW_PORTS = {"AmbientCapabilities", "CapabilityBoundingSet"}
 MEGABYTES = {"": 2**-20, "k": 2**-10, "m": 1, "g": 2**10, "t": 2**20}
 
 
@@ -101,16 +100,13 @@ def _of_ports(host: Host) -> Iterator[Finding]:
     state = host.state
     keeper_port = state.configured_ports.get(KEEPER)
     keeper_moves = keeper_port != host.wanted.ports[KEEPER]
-    is_privileged = FOR_LOW_PORTS.issubset(name for each in state.drop_ins for name in each["sets"])
+    lowest = lowest_port(state.unprivileged_port_start, state.drop_ins)
     for name, protocol, port in _new_ports(host):
-        change = f"{name} changes to {port}/{protocol}"
         is_freed = keeper_moves and port == keeper_port
-        if port in state.ports_of_others.get(protocol, ()) and not is_freed:
-            advice = "Stop that process, which preflight names, or choose another port."
-            yield Finding("port_taken", f"{change}, which another process uses. {advice}")
-        elif port < state.unprivileged_port_start and not is_privileged:
-            advice = f"Choose port {state.unprivileged_port_start} or higher."
-            yield Finding("port_privileged", f"{change}, which only root may open. {advice}")
+        is_taken = port in state.ports_of_others.get(protocol, ()) and not is_freed
+        holder = "another process, which preflight names" if is_taken else ""
+        change = f"{name} changes to {port}/{protocol}, but that port"
+        yield from unusable_port(change, port, holder, lowest)
 
 
 def _of_reused_port(host: Host) -> Iterator[Finding]:

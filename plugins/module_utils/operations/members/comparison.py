@@ -10,18 +10,19 @@ import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from ...basics.findings import Finding
+from ...basics.causes import by_cause, in_words
+from ...basics.findings import LABEL, Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...cluster.setting_changes import OF_OTHER_PLAYS, setting_changes
 from ...host.config.description import OF_PROCESS, option_name
-from ...host.installed.belonging import peers_of
 from ...host.installed.running import NOT_OURS
 from ...host.system.unit import UNIT, UNMASK
 from ...saving.saved import newer_format
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
+from .addresses import former_addresses, running_peers
 from .changed_settings import unfit_settings
 from .identities import identity_of
 from .start import is_api_open
@@ -79,12 +80,11 @@ def compare(
 
 def _explained(refusal: Finding, findings: Sequence[Finding]) -> Finding:
     """Name the cause if JARs are missing because they were looked for in a new data folder."""
-    moves = [one for one in findings if one.sentence.startswith("aether_data_dir changes")]
+    moves = [one for one in findings if one.evidence == "aether_data_dir"]
     if refusal.code != "no_artifact" or not moves:
         return refusal
-    cause = " ".join(move.sentence for move in merged(moves))
     advice = "Running slices need the folder repository there; 'cp -a' keeps its owner."
-    return replace(refusal, problem=cause, remedy=advice)
+    return replace(refusal, problem=in_words(merged(moves)), remedy=advice)
 
 
 def is_disk_full(host: Host) -> bool:
@@ -92,11 +92,8 @@ def is_disk_full(host: Host) -> bool:
 
 
 def merged(findings: Iterable[Finding]) -> list[Finding]:
-    """Whole sentences, one for all nodes with the same finding."""
-    nodes: dict[Finding, list[str]] = {}
-    for finding in findings:
-        nodes.setdefault(replace(finding, node=None), []).append(finding.node or "")
-    return [replace(f, problem="%s: %s" % (", ".join(ids), f.problem)) for f, ids in nodes.items()]
+    """Make each ``node`` the subject, so that those with the same finding share it."""
+    return by_cause(replace(one, subjects=(one.node or "",), opening=LABEL) for one in findings)
 
 
 def not_ours(host: Host, look: Look) -> Iterator[Finding]:
@@ -117,7 +114,8 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     overriding = list(of_drop_ins(host))
     yield from overriding
     yield from of_services(host)
-    yield from (Finding("left_behind", text, node=node) for text in left_behind(host))
+    for variable, text in left_behind(host):
+        yield Finding("left_behind", text, node=node, evidence=variable)
     if host.filter_problem:
         yield Finding("firewall", host.filter_problem, node=node)
     if is_disk_full(host):
@@ -191,14 +189,14 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
         yield Finding("api_open", text, node=node)
 
 
-def left_behind(host: Host) -> Iterator[str]:
-    """What depends on a folder, user or port that the inventory changes."""
+def left_behind(host: Host) -> Iterator[Sequence[str]]:
+    """What depends on a folder, user or port that the inventory changes: (variable, sentence)."""
     state, wanted = host.state, host.wanted
     yield from state.left_behind
     for name, port in wanted.ports.items():
         previous = state.configured_ports.get(name, port)
         if previous != port:
-            yield port_change(name, previous, port)
+            yield name, port_change(name, previous, port)
 
 
 def port_change(variable: str, previous: int, port: int) -> str:
@@ -247,30 +245,12 @@ def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
         yield Finding("other_release", text, node=host.id, remedy=remedy)
 
 
-def listed(host: Host) -> list[str]:
-    """The peer list of the running process."""
-    return peers_of(" ".join(host.state.command))
-
-
-def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
-    """Id -> the address and port that a running node has for it, in its process or its unit."""
-    sockets = {other.id: other.socket for other in hosts if not other.retired}
-    entries = [*listed(host), *host.state.peers] if host.state.active else []
-    known = [entry.split(":", 1) for entry in entries if entry.count(":") == 2]
-    found = {node: place for node, place in known if sockets.get(node, place) != place}
-    # A list of the runbook's API has no ids. One unknown address is that of the missing member.
-    bare = {entry for entry in entries if entry.count(":") == 1}
-    unknown = sorted(bare - {other.socket for other in hosts})
-    absent = [node for node in sockets if sockets[node] not in bare and node != host.id]
-    return {**found, **dict(zip(absent, unknown))}
-
-
 def not_applied(host: Host) -> Iterator[str]:
     """What the next restart by a play changes. Values of files are not told: they have secrets."""
     state = host.state
     of_arguments = list(_other_arguments(host))
     yield from of_arguments
-    if sorted(listed(host)) != sorted(state.peers):
+    if sorted(running_peers(host)) != sorted(state.peers):
         yield "the process has another peer list than its unit."
     if state.release != release_of(host):
         yield "the next start changes the build to %s." % state.release

@@ -23,6 +23,7 @@ ARGUMENT_SPEC: Data = {
     "intents": {"type": "list", "elements": "dict", "default": []},
 }
 OPTION_RULES = {"required_if": [("state", "drained", ["name"]), ("state", "active", ["name"])]}
+VARIABLES = {"allow": "aether_drain_allow"}
 
 
 def run(params: Options, session: Session) -> Data:

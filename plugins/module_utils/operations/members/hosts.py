@@ -14,7 +14,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.placement import active_counts
 from ...cluster.plan import Want
-from .comparison import listed as running_peers
+from .addresses import former_entries, moved_members
 from .comparison import release_of
 
 
@@ -85,20 +85,6 @@ def is_outdated(host: Host) -> bool:
     """Whether the node runs another release than the inventory names, or starts with one next."""
     releases = {release_of(host), host.state.release}
     return bool(host.wanted_release) and releases != {host.wanted_release}
-
-
-def former_entries(host: Host, hosts: Sequence[Host]) -> list[str]:
-    """Entries of the peer lists of its unit and its process with a former address of a member."""
-    peers = {h.id: h.peer for h in hosts}
-    both = [*(host.state.peers), *running_peers(host)]
-    entries = [e for e in both if e.count(":") == 2]
-    return [e for e in entries if peers.get(e.partition(":")[0], e) != e]
-
-
-def moved_members(hosts: Sequence[Host]) -> list[str]:
-    """Name the members that a peer list has at a former address."""
-    entries = [entry for host in hosts for entry in former_entries(host, hosts)]
-    return sorted({entry.partition(":")[0] for entry in entries})
 
 
 def disk_lists(hosts: Sequence[Host], replaced: str = "") -> dict[str, list[str]]:

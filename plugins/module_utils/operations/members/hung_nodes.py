@@ -66,9 +66,9 @@ def with_causes(look: Look, hosts: Sequence[Host], reports: Mapping[str, Report]
         if state and state.hangs:
             trouble = Trouble("hanging", HANGS)
         elif state and state.active:
-            trouble = Trouble("silent", f"{trouble.text} {SILENT}")
+            trouble = replace(trouble, kind="silent", problem=f"{trouble.problem} {SILENT}")
         if trouble.kind == "hanging" and not may_stop:
-            trouble = Trouble("hung", f"{trouble.text} {ONLY_COPY}")
+            trouble = replace(trouble, kind="hung", problem=f"{trouble.problem} {ONLY_COPY}")
         return replace(view, trouble=trouble)
 
     empty = [node for node, state in states.items() if not (state.peers or state.active)]

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...basics.findings import Finding
+from ...basics.findings import LABEL, Finding, about
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.symptoms import wrong_identity
@@ -53,7 +53,7 @@ def wrong_identities(look: Look, hosts: Sequence[Host]) -> list[Finding]:
     findings = {view.name or view.endpoint: wrong_identity(look, view) for view in look.views}
     for own in everyone:
         if own.differs:
-            findings[own.wanted] = Finding("id_changed", f"{own.host}: {explain(own, everyone)}")
+            findings[own.wanted] = about(own.host, "id_changed", explain(own, everyone), LABEL)
     return [finding for finding in findings.values() if finding]
 
 

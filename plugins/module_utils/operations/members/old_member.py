@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from ...api.client import EndpointTrouble
@@ -30,12 +30,15 @@ def with_next_leader(session: Session, look: Look, replaced: str) -> Look:
     return replace(look, views=tuple(views))
 
 
-def its_stop(look: Look, replaced: str, steps: Sequence[Step]) -> Step:
-    """Describe the stop on the old host, which comes before these steps."""
-    running = tuple(sorted({replaced, *look.with_state}))
+def its_stop(replaced: str, in_sync: Collection[str], steps: Sequence[Step]) -> Step:
+    """Make the stop on the old host, which comes before these steps."""
+    running = tuple(sorted({replaced, *in_sync}))
     reason = f"{replaced} stops for good on its old host, before its successor starts."
-    numbers = steps[0].numbers
-    return Step(replaced, "stop", running, reason, drain=True, running=running, numbers=numbers)
+    stop = Step(replaced, "stop", running, reason, drain=True, running=running)
+    successors = [step.node_id for step in steps if step.new or step.node == replaced]
+    if any(successors):  # such a drain ends the process, so it follows the reservation
+        return replace(stop, drain=False, successor=successors[0])
+    return stop
 
 
 def after_its_stop(steps: Sequence[Step]) -> tuple[Step, ...]:

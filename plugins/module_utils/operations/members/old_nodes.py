@@ -22,9 +22,9 @@ from ...cluster.model import View
 from ...cluster.plan import Want
 from ...cluster.remedies import command_for, play_for
 from ..session import Session
-from ..status.attention import ToFix
+from ..status.attention import flagged
 from ..status.lost_members import added_later
-from .hosts import former_entries, moved_members
+from .addresses import former_entries, former_host, moved_members
 from .identities import ABOUT_HEALTH, ABOUT_LISTS
 
 # Codes of findings and refusals that follow from such a member.
@@ -36,10 +36,10 @@ def ask_former_addresses(session: Session, hosts: Sequence[Host]) -> list[View]:
     """Ask the addresses that peer lists on the hosts have, and the inventory has no longer."""
     by_id = {host.id: host for host in hosts}
     endpoints = []
-    for entry in sorted({entry for host in hosts for entry in former_entries(host, hosts)}):
-        node, address, _port = entry.split(":")
+    for node, place in sorted({entry for host in hosts for entry in former_entries(host, hosts)}):
         scheme = urlsplit(by_id[node].endpoint.partition("=")[2]).scheme
-        endpoints.append(Endpoint(f"{scheme}://{address}:{by_id[node].management_port}", entry))
+        url = f"{scheme}://{place.partition(':')[0]}:{by_id[node].management_port}"
+        endpoints.append(Endpoint(url, f"{node}:{place}"))
     if not endpoints:
         return []
     return session.client.ask_all(partial(session.dialect.read_view, session.client), endpoints)
@@ -89,10 +89,10 @@ def running_elsewhere(
     return [Finding("still_alive", advice.sentence, remedy="Then run:", commands=(command,))]
 
 
-def way_to_move(nodes: Sequence[str], look: Look, hosts: Sequence[Host]) -> ToFix:
+def way_to_move(nodes: Sequence[str], look: Look, hosts: Sequence[Host]) -> Finding:
     """Say where these members run, and how the last of them gets to its new host."""
     *later, node = nodes
-    address = _former_address(node, hosts)
+    address = former_host(node, hosts)
     place = f", at {address}" if address and not later else ""
     sentences = [
         f"{', '.join(nodes)} still runs on its previous host{place}, or died there less than two"
@@ -108,7 +108,7 @@ def way_to_move(nodes: Sequence[str], look: Look, hosts: Sequence[Host]) -> ToFi
             f"The cluster cannot spare a member while {', '.join(down)} is down. So restore the"
             f" address of {', '.join(nodes)} in the inventory, and move it when all are healthy."
         )
-        return ToFix("down", " ".join(sentences))
+        return flagged("down", " ".join(sentences))
     sentences.append("If the change of the inventory is a mistake, undo it.")
     if later:
         sentences.append(
@@ -125,7 +125,7 @@ def way_to_move(nodes: Sequence[str], look: Look, hosts: Sequence[Host]) -> ToFi
         f"To move {node} to its new host, add '{entry}' to the hosts of the group ungrouped in the"
         " inventory, so that the playbook can stop the old node."
     )
-    return ToFix("still_alive", " ".join(sentences), {"node": node})
+    return flagged("still_alive", " ".join(sentences), node=node)
 
 
 def _is_connected(look: Look, node: str) -> bool:
@@ -137,12 +137,3 @@ def _is_connected(look: Look, node: str) -> bool:
 def _new_hosts(look: Look, hosts: Sequence[Host]) -> list[str]:
     members = look.in_peer_lists
     return [host.id for host in hosts if members and host.id not in members and not host.retired]
-
-
-def _former_address(node: str, hosts: Sequence[Host]) -> str:
-    """Return it from the peer lists on the hosts. Empty if they do not show it."""
-    sockets = {host.socket for host in hosts}
-    entries = [entry.partition(":") for host in hosts for entry in host.state.peers]
-    places = [place for member, _colon, place in entries if member == node and ":" in place]
-    addresses = [place.partition(":")[0] for place in places if place not in sockets]
-    return next(iter(addresses), "")

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...basics.errors import Data
-from ...basics.findings import Finding
+from ...basics.findings import Finding, about
 from ...basics.release import Release, refusal
 from ...cluster.host import Host
 from ...cluster.plan import Step
@@ -38,8 +38,8 @@ def other_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding
     for verb, releases in (("runs", running), ("would start with", starting)):
         for node, data in releases.items():
             if data and not sentences.get(node):
-                sentences[node] = refusal("%s %s" % (node, verb), Release(**data))
-    return [Finding("release", text, node=node) for node, text in sentences.items() if text]
+                sentences[node] = refusal(verb, Release(**data))
+    return [about(node, "release", text, node=node) for node, text in sentences.items() if text]
 
 
 def _releases(hosts: Sequence[Host], steps: Sequence[Step]) -> tuple[Data, Data]:

@@ -7,11 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ...api.client import EndpointTrouble
 from ...api.deadlines import leave
 from ...basics.errors import AetherError
-from ...basics.findings import Finding
+from ...basics.findings import LABEL, Finding, Opening, about
 from ...cluster.capacity import SCALE_SLICE
 from ...cluster.host import Host
 from ...cluster.load import Load, overload
@@ -19,7 +20,7 @@ from ...cluster.look import Look
 from ...cluster.migrations import still_migrating
 from ...cluster.model import View
 from ...cluster.plan import Plan, Step, Want
-from ...cluster.refusals import found
+from ...cluster.refusals import MAY_BE_ONLY_COPY, found
 from ...cluster.remedies import command_for
 from ...cluster.report import short
 from ...cluster.symptoms import wrong_identity
@@ -51,11 +52,8 @@ def _unusable_answer(look: Look, view: View) -> Finding | None:
         return wrong_identity(look, view)
     if view.trouble.kind in ("down", "hanging", "out_of_reach"):
         return None
-    return Finding(
-        "silent",
-        f"{view.id}: the service runs, but its answer cannot be used. {view.trouble.text} Stop the"
-        " service only if the other members answer: it may have the only copy of the state.",
-    )
+    label = Opening("{names}: the service runs, but its answer cannot be used:")
+    return replace(view.trouble.of(view.id, label), code="silent", remedy=MAY_BE_ONLY_COPY)
 
 
 def migrating(session: Session) -> list[Finding]:
@@ -93,8 +91,7 @@ def obstacles(hosts: Sequence[Host], steps: Sequence[Step], look: Look) -> list[
     )
     for host in reached:
         for obstacle in host.state.obstacles:
-            text = "%s: %s" % (host.id, obstacle["message"])
-            refusals.append(Finding(obstacle["code"], text))
+            refusals.append(about(host.id, obstacle["code"], obstacle["message"], LABEL))
     lockouts = dict.fromkeys(host.lockout for host in starting if host.lockout)
     refusals += [Finding("key_lockout", sentence) for sentence in lockouts]
     for error in dict.fromkeys(error for host in starting for error in host.errors):

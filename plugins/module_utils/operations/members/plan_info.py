@@ -85,10 +85,18 @@ ARGUMENT_SPEC: Data = {
     **options("path", state_dir=""),
 }
 
-# Refusals that often pass: a dead member leaves the views after 18 s, and a new leader is elected
-# within the same time (docs/product.md 2).
-PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
-PASSING |= {"in_between", "replacing", "hung"}
+# Refusals that often pass -> what the plan waits for. A dead member leaves the views after 18 s,
+# and a new leader is elected within the same time (docs/product.md 2).
+PASSING = {
+    "still_alive": "Waiting for the members to lose their connection to a node that must not run.",
+    "connected_stranger": "Waiting for a node that is no member to disconnect.",
+    "no_majority": "Waiting for a healthy majority.",
+    "silent": "Waiting for a running node to answer.",
+    "hung": "Waiting for a node that hangs to answer.",
+    "migrating": "Waiting for a migration to end.",
+    "in_between": "Waiting for a running node to become a healthy member, or to halt.",
+    "replacing": "Waiting for the cluster to end its replacement.",
+}
 PATIENCE = 30.0
 NEW_RESTART = (
     "If this run ends early, continue with -e aether_since={0}. That leaves out the members that"
@@ -172,7 +180,7 @@ def run(params: Options, session: Session) -> Data:
             loads = sample(session, look, answering, machines_of(hosts))
             if may_refuse and overloaded_by(order, want, loads):
                 loads = measure_again(session, look, loads)
-            more["capacity"] = capacity_report(look, loads, params["profile"])
+            more["capacity"], _findings = capacity_report(look, loads, params["profile"])
             if may_refuse:
                 refusals += too_busy(scaled, order, want, loads, params["command"])
 
@@ -256,7 +264,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
         polls.append(Ordered(look, order, refusals, began, generation))
-        passing = [_cause_of(refusal) for refusal in refusals if refusal.code in PASSING]
+        codes = {refusal.code for refusal in refusals}
+        passing = [awaited for code, awaited in PASSING.items() if code in codes]
         if _waits_for_survivors(want, look, refusals):
             session.generation.members.probe_connections(session, look)
             passing = [f"Waiting for the members to notice that {', '.join(want.gone)} is gone."]
@@ -270,12 +279,6 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if want.hung:
             session.wait(poll, PATIENCE)
     return polls[-1]
-
-
-def _cause_of(refusal: Finding) -> str:
-    """Return its first sentence. The advice after it is only right once the wait has failed."""
-    cause, stop, _advice = refusal.sentence.partition(". ")
-    return cause + stop.strip()
 
 
 def _waits_for_survivors(want: Want, look: Look, refusals: Sequence[Finding]) -> bool:
@@ -312,7 +315,10 @@ def _as_data(
 ) -> Data:
     """The plan as roles and filters read it. ``began``: empty unless a restart is resumed."""
     since = began or utc()
-    old_stops = [its_stop(look, want.replace, plan.steps)] if want.to_fence and plan.steps else []
+    old_stops = []
+    if want.to_fence and plan.steps:
+        stop = its_stop(want.replace, look.with_state, plan.steps)
+        old_stops.append(replace(stop, numbers=plan.steps[0].numbers))
     summary = plan.summary() + [stop.reason for stop in old_stops]
     summary += effect_on_clients(session, plan, hosts, old_stops, moves_while_growing(look, want))
     summary += describe_trial(plan.steps, hosts)

@@ -27,6 +27,7 @@ ARGUMENT_SPEC: Data = {
 
 NEEDS_CLUSTER = False
 NO_ACCESS = ("unauthorized", "tls")  # codes of members that run, but refuse the plays
+VARIABLES = {"accept": "aether_preflight_accept"}
 
 
 def run(params: Options, connect: type[Session]) -> Data:
@@ -45,7 +46,11 @@ def run(params: Options, connect: type[Session]) -> Data:
     title = "Not ready, no changes were made." if errors else "Ready: %d hosts." % len(hosts)
     text = "\n".join([title, *shown])
     data = [
-        {**f.as_data("code", "level", "peer"), "host": f.node or "", "message": f.sentence}
+        {
+            **f.as_data("code", "level", "peer", "evidence"),
+            "host": f.node or "",
+            "message": f.sentence,
+        }
         for f in findings
     ]
     result = {"ready": not errors, "findings": data, "lines": shown, "msg": text, "changed": False}

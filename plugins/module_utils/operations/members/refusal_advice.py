@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ...basics.causes import once_each
+from ...basics.causes import in_words
 from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
@@ -21,8 +21,8 @@ from ...cluster.plan import Plan, Want
 from ...cluster.refusals import ASK_STATUS
 from ...cluster.remedies import command_for
 from ..session import Session
-from ..status.attention import with_remedies
-from .comparison import former_addresses
+from ..status.attention import by_play, with_plays
+from .addresses import former_addresses
 from .hung_nodes import with_causes
 from .identities import misleading_codes, wrong_identities
 from .old_nodes import OF_OLD_NODES, ask_former_addresses, running_elsewhere, running_twice
@@ -128,10 +128,10 @@ def _advice_of_status(
     look = with_causes(replace(look, moved=moved), hosts, {})
     hosts_up = {*want.limited, *(host.id for host in hosts if host.state.current_jar)}
     to_fix = session.generation.advice.of_members(look, (), hosts_up)
-    advised = with_remedies(to_fix, session.generation.name, in_standby=False)
+    advised = with_plays(to_fix, session.generation.name, in_standby=False)
     findings = []
-    for play in dict.fromkeys(entry.play for entry in advised):
-        sentences = once_each((one.sentence for one in advised if one.play == play), look.ids)
-        commands = (command_for(play, session.params["command"]),) if play else ()
-        findings.append(Finding(code, "", remedy=" ".join(sentences), commands=commands))
+    for play, causes in by_play(advised).items():
+        commands = [command for cause in causes for command in cause.commands]
+        commands += [command_for(play, session.params["command"])] if play else []
+        findings.append(Finding(code, "", remedy=in_words(causes), commands=tuple(commands)))
     return findings

@@ -65,7 +65,7 @@ def _write_options(cluster: ScratchCluster) -> Data:
 
 
 def _written(result: Data) -> str:
-    expect(result["msg"].startswith("Changed"), result["msg"])
+    expect(result["changed"], result["msg"])
     return str(result["msg"])
 
 

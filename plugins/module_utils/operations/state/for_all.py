@@ -11,7 +11,7 @@ from itertools import product
 from typing import Any, Callable
 
 from ...api.client import Write
-from ...basics.causes import once_each, with_members
+from ...basics.causes import by_cause, with_views
 from ...basics.errors import AetherError, Data
 from ...basics.options import options
 from ...basics.waiting import SOON, Polled, Waited
@@ -66,12 +66,12 @@ def set_for_all(
         """What the members do not show yet. A hidden value cannot be compared."""
         told, troubles = ask_members(session, members, read)
         missing = [
-            (name, member)
+            (f"{name} is not changed", member)
             for (member, shown), name in product(told.items(), names)
             if shown.get(name) not in (changes[name], changes[name] and HIDDEN)
         ]
-        unread = once_each(("%s: %s" % entry for entry in troubles.items()), members)
-        return unread + with_members("%s on %s", missing)
+        unread = by_cause(trouble.of(member) for member, trouble in troubles.items())
+        return [*(cause.sentence for cause in unread), *with_views(missing, members)]
 
     if not changes:
         return result("Already as wanted: %s." % (", ".join(wanted) or "nothing is to be changed"))

@@ -21,10 +21,11 @@ from typing import Any
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.settings import DEFAULT_THRESHOLDS
 from ...api.untrusted import printable
-from ...basics.causes import once_each
+from ...basics.causes import in_words
 from ...basics.errors import AetherError, Data
-from ...basics.findings import Finding
+from ...basics.findings import Finding, about
 from ...basics.names import base
+from ...basics.option_names import named
 from ...basics.times import utc
 from ...cluster import extra_instances
 from ...cluster.blueprints import Blueprint, Document
@@ -57,8 +58,8 @@ def check(session: Session, source: str = "") -> None:
         " changes were made.",
     )
     if source and session.members and source not in session.members:
-        text = "Option 'source' names %s, which is not a member (%s)."
-        raise AetherError("bad_input", text % (source, ", ".join(session.members)))
+        text = f"{named('source')} names {source}, which is not a member"
+        raise AetherError("bad_input", f"{text} ({', '.join(session.members)}).")
 
 
 class Gathered:
@@ -97,7 +98,7 @@ class Gathered:
         session = self.session
         look = self.look
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
-        self.troubles = ["%s: %s" % entry for entry in silent.items()]
+        self.troubles = [trouble.of(member) for member, trouble in silent.items()]
         told = self.told if source else self._with_leaders_numbers()
         self.agreed = agreement(told, self.defaults, source, look.healthy, look.needed)
         self.agreed = replace(self.agreed, state=self._as_released(self.agreed.state))
@@ -286,16 +287,15 @@ class Gathered:
         """Why it is unclear which state counts. Empty if it is clear."""
         text = (
             "Two groups of members show different states (%s, and %s). Choose the right one with a"
-            " member of it: aether_state_source=ID."
+            f" member of it: {named('aether_state_source=ID')}."
         )
         groups = self.agreed.members, self.agreed.tied
         return text % tuple(map(", ".join, groups)) if self.agreed.tied else ""
 
     def sentence(self) -> str:
         if not self.told:
-            reasons = self.troubles or [r.sentence for r in self.look.reasons]
-            causes = once_each(reasons, self.look.ids)
-            return "No member answers with its state: %s" % " ".join(causes)
+            causes = in_words(self.troubles or self.look.reasons)
+            return f"No member answers with its state: {causes}"
         text = "%s, as shown by %s." % (summary(self.state), ", ".join(self.agreed.members))
         others = [
             "%s shows something else: %s."
@@ -325,7 +325,7 @@ class Gathered:
             others=list(self.agreed.others),
             tied=list(self.agreed.tied),
             losses=[loss.as_data() for loss in found],
-            troubles=self.troubles,
+            troubles=[trouble.sentence for trouble in self.troubles],
             # The last lines say which state counts.
             table=[*table, "", self.sentence(), *("- %s" % loss.sentence for loss in found)],
             **more,
@@ -389,7 +389,7 @@ def losses(
         if value is None and key not in overrides:
             text = (
                 "The API hides the value of the configuration override %s. Give it in"
-                " aether_overrides."
+                f" {named('aether_overrides')}."
             )
             yield Finding("override", text % printable(key))
     for name, artifacts in asleep.items():
@@ -402,7 +402,7 @@ def losses(
         if blueprint.id not in (*asleep, *files) and not whole_file(state, blueprint):
             text = (
                 "The API shows only the slices of the blueprint %s. Other settings in its file"
-                " would be lost. Give the file in aether_blueprint_files."
+                f" would be lost. Give the file in {named('aether_blueprint_files')}."
             )
             yield Finding("blueprint", text % blueprint.id)
     if state.counts is None:
@@ -412,11 +412,8 @@ def losses(
         )
         yield Finding("counts", text)
     for artifact in sorted(set(state.counts or ()) - set(state.names())):
-        text = (
-            "%s runs, but is in no blueprint, so it cannot be restored. Apply a blueprint with this"
-            " slice."
-        )
-        yield Finding("orphan", text % artifact)
+        problem = "runs, but is in no blueprint, so it cannot be restored."
+        yield about(artifact, "orphan", problem, remedy="Apply a blueprint with this slice.")
     for artifact, why in sorted((unreadable or {}).items()):
         text = "The repository has %s, but it cannot be read: %s."
         yield Finding("artifact", text % (artifact, why.rstrip(".")))

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ...api.management.api import Api
 from ...api.untrusted import printable
 from ...basics.findings import Finding
@@ -25,14 +27,14 @@ def not_restorable(state: State, api: Api) -> list[Finding]:
 
 
 def too_few_instances(state: State, api: Api) -> list[Finding]:
-    text = "%s Deploy the blueprint %s with more, and save the state again."
     found = []
     for blueprint in state.blueprints:
+        remedy = f"Deploy the blueprint {blueprint.id} with more, and save the state again."
         for part in blueprint.slices:
             now = (state.counts or {}).get(part.artifact) or part.instances
             fewest = max(1, min(now, part.instances))
             wrong = api.FLOOR.findings(part.artifact, fewest, part.own_minimum)
-            found += [Finding("few_instances", text % (why, blueprint.id)) for why in wrong]
+            found += [replace(finding, remedy=remedy) for finding in wrong]
     return found
 
 

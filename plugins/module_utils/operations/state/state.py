@@ -20,9 +20,9 @@ from functools import partial
 from ...api.client import Write
 from ...api.management.settings import OWN_NOTE
 from ...api.untrusted import printable
-from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
+from ...basics.option_names import named
 from ...basics.options import options, required
 from ...basics.text_files import read_text
 from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
@@ -65,6 +65,11 @@ ARGUMENT_SPEC: Data = {
     **CONSENT_SPEC,
 }
 SHOWS_AFTER = 10.0  # seconds
+VARIABLES = {
+    "source": "aether_state_source",
+    "overwrite": "aether_state_overwrite",
+    "allow": "aether_state_allow",
+}
 
 
 def run(params: Options, session: Session) -> Data:
@@ -138,7 +143,7 @@ def _with_lowered_counts(result: Data, session: Session) -> Data:
         return result
     warning = (
         "A change is under way, so this backup has temporary instance counts. Save again when it"
-        f" has ended. {' '.join(once_each(lowered))}"
+        f" has ended. {' '.join(lowered)}"
     )
     warnings = [*result.get("warnings", ()), warning]
     return {**result, "msg": f"{result['msg']} {warning}", "warnings": warnings}
@@ -339,7 +344,7 @@ class Restore:
         if newer and self.replaces and not params["overwrite"]:
             text = (
                 "Refused, no changes were made. The cluster has newer state than %s (saved at %s):"
-                " %s. To overwrite it, set aether_state_overwrite=true."
+                f" %s. To overwrite it, set {named('aether_state_overwrite=true')}."
             )
             text = text % (self.saved.path, self.saved.version.at, "; ".join(newer))
             raise AetherError("newer_state", text, newer=newer, difference=difference.sentences())
@@ -358,7 +363,7 @@ class Restore:
         refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
-            text = "The API hides the value of %s. Give it in aether_overrides."
+            text = f"The API hides the value of %s. Give it in {named('aether_overrides')}."
             refusals.append(Finding("override", text % printable(key)))
         refusals = refusals or self._complete_jars(steps)
         if refusals:

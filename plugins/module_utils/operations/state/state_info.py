@@ -27,6 +27,7 @@ ARGUMENT_SPEC = {
     **options(temporary=False, cluster="aether", source="", refuse_newer=False),
     **options(refuse_unfit=False),
 }
+VARIABLES = {"source": "aether_state_source"}
 
 
 def run(params: Options, session: Session) -> Data:

@@ -9,40 +9,39 @@ Aether counts an HTTP 500 as a success, so none of its numbers shows that an app
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Union
 
 from ...api.application import ask_each_once, checked_headers
 from ...api.endpoints import at_port
 from ...api.redaction import without_query
-from ...basics.causes import once_each
+from ...basics.causes import by_cause, in_words
 from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import LABEL, Finding, about
+from ...basics.option_names import named
+from ...cluster.answers import Answered
+from ...cluster.model import Trouble
 from ..session import Session
-from .attention import ITEM, ToFix
+from .attention import ITEM, flagged
 
-CHECK_ACCESS = "Give aether_check_headers that the application accepts."
-HINTS_BY_STATUS = {
-    "401": CHECK_ACCESS,
-    "403": CHECK_ACCESS,
-    "404": "Check that it is deployed, and that aether_check_path is one of its GET routes.",
-}
-USUAL_HINT = "Check its database, the services that it calls, and the node's journal."
+Reason = Union[str, Trouble]
 
 
 @dataclass(frozen=True)
 class ApplicationCheck:
-    """The members by their answers. ``failing`` and ``not_checked`` have the reason for each."""
+    """The members by their answers. ``not_checked`` has the reason for each."""
 
     path: str = ""  # empty if nothing was asked
     working: Sequence[str] = ()
-    failing: Mapping[str, str] = field(default_factory=dict)
-    not_checked: Mapping[str, str] = field(default_factory=dict)
+    failing: Sequence[Answered] = ()
+    not_checked: Mapping[str, Reason] = field(default_factory=dict)
 
     def as_data(self) -> Data:
         return {
             "working": list(self.working),
-            "failing": dict(self.failing),
-            "not_checked": dict(self.not_checked),
+            "failing": {answer.member: answer.problem for answer in self.failing},
+            "not_checked": {member: str(reason) for member, reason in self.not_checked.items()},
         }
 
     def lines(self) -> list[str]:
@@ -52,16 +51,38 @@ class ApplicationCheck:
             lines.append(f"The application answers {self.path} on {', '.join(self.working)}.")
         if self.not_checked:
             lines.append("The application was not checked on:")
-            for reason in _grouped(self.not_checked):
-                lines += ITEM.wrap(reason)
+            for cause in by_cause(_findings(self.not_checked)):
+                lines += ITEM.wrap(cause.sentence)
         return lines
 
-    def findings(self) -> list[ToFix]:
+    def findings(self) -> list[Finding]:
         if not self.failing:
             return []
-        hints = {HINTS_BY_STATUS.get(problem[:3], USUAL_HINT) for problem in self.failing.values()}
-        sentences = [f"The application fails GET {self.path}.", *_grouped(self.failing)]
-        return [ToFix("application_fails", " ".join([*sentences, *sorted(hints)]))]
+        reasons = in_words(_findings({one.member: _reason(one) for one in self.failing}))
+        hints = sorted({_hint(answer.status) for answer in self.failing})
+        sentences = [f"The application fails GET {self.path}.", reasons, *hints]
+        return [flagged("application_fails", " ".join(sentences))]
+
+
+def _hint(status: int) -> str:
+    if status in (401, 403):
+        return f"Give {named('aether_check_headers')} that the application accepts."
+    if status == 404:
+        path = named("aether_check_path")
+        return f"Check that it is deployed, and that {path} is one of its GET routes."
+    return "Check its database, the services that it calls, and the node's journal."
+
+
+def _reason(answer: Answered) -> Reason:
+    return answer.trouble or answer.problem
+
+
+def _findings(reasons: Mapping[str, Reason]) -> Iterator[Finding]:
+    for member, reason in sorted(reasons.items()):
+        if isinstance(reason, Trouble):
+            yield reason.of(member)
+        else:
+            yield about(member, "", f"{reason.rstrip('.')}.", LABEL)
 
 
 def refuse_wrong_request(params: Options) -> None:
@@ -85,21 +106,22 @@ def check_application(session: Session, params: Options) -> ApplicationCheck:
     ports, not_checked = _application_ports(session)
     endpoints = [at_port(session.endpoint_of(member), port) for member, port in ports.items()]
     working = []
-    failing = {}
+    failing = []
     for member, answer in zip(ports, ask_each_once(session.client, endpoints, path, headers)):
         if not answer.problem:
             working.append(member)
         elif answer.is_conclusive:
-            failing[member] = answer.problem
+            failing.append(answer)
         else:
-            not_checked[member] = answer.problem
+            not_checked[member] = _reason(answer)
     return ApplicationCheck(without_query(path), sorted(working), failing, not_checked)
 
 
-def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, str]]:
+def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, Reason]]:
     """Return the port of each member that can be asked, and the reason for each other one."""
     look = session.last
-    reasons = {member: "not in sync" for member in look.ids if member not in look.reliable_ids}
+    out_of_sync = [member for member in look.ids if member not in look.reliable_ids]
+    reasons: dict[str, Reason] = dict.fromkeys(out_of_sync, "not in sync")
     try:
         settings, troubles = session.slice_rules.member_settings()
     except AetherError as error:
@@ -111,9 +133,3 @@ def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, str]
         else:  # the default port may be that of another cluster on this host
             reasons[own.member] = "the port is in aether.toml, which this task cannot read"
     return ports, {**reasons, **troubles}
-
-
-def _grouped(reasons: Mapping[str, str]) -> list[str]:
-    """Return one sentence for each reason, which begins with its members."""
-    sentences = [f"{member}: {reason.rstrip('.')}." for member, reason in sorted(reasons.items())]
-    return once_each(sentences, reasons)

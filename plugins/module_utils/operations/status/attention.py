@@ -9,15 +9,14 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from textwrap import TextWrapper
-from types import MappingProxyType
-from typing import Any, NamedTuple, Protocol
+from typing import Any, Protocol
 
-from ...api.tls import REPLACE
-from ...basics.causes import once_each
+from ...basics.causes import by_cause
+from ...basics.findings import Finding, Opening, about
 from ...cluster.extra_instances import Extra, describe
 from ...cluster.failures import Event
 from ...cluster.look import Look
-from ...cluster.placement import given_up, not_activated, unsettled
+from ...cluster.placement import given_up, not_activated, unsettled_slice
 from ...cluster.remedies import command_for, play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...cluster.routes import Routing
@@ -60,22 +59,6 @@ RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days afte
 ITEM = TextWrapper(WIDTH, "- ", "  ", break_long_words=False, break_on_hyphens=False)
 
 
-class ToFix(NamedTuple):
-    """A finding. ``code``: its row in REMEDIES. ``values``: for the options of that play."""
-
-    code: str
-    sentence: str
-    values: Mapping[str, object] = MappingProxyType({})
-
-
-class Advised(NamedTuple):
-    """A finding with the play that fixes it, and its options. Empty if no play does."""
-
-    code: str
-    sentence: str
-    play: str
-
-
 class Advice(Protocol):
     """What helps a cluster of one generation.
 
@@ -89,10 +72,10 @@ class Advice(Protocol):
 
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
-    ) -> list[ToFix]:
+    ) -> list[Finding]:
         """``workers``: nodes of the inventory that the product made workers."""
 
-    def of_changes(self, look: Look) -> list[ToFix]:
+    def of_changes(self, look: Look) -> list[Finding]:
         """Changes of members that the cluster has begun, and not ended."""
 
     def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
@@ -102,28 +85,40 @@ class Advice(Protocol):
         """Whether every process has ended. None where nodes start by themselves."""
 
 
-def of_nodes(code: str, nodes: Sequence[str], text: str) -> list[ToFix]:
+def flagged(code: str, problem: str, **values: object) -> Finding:
+    """Make a finding. ``code``: its row in REMEDIES. ``values``: for the options of that play."""
+    return Finding(code, problem, values=values)
+
+
+def of_nodes(code: str, nodes: Sequence[str], text: str) -> list[Finding]:
     """One finding for all these nodes, or none without nodes."""
-    return [ToFix(code, text % ", ".join(nodes), {"nodes": ",".join(nodes)})] if nodes else []
+    return [flagged(code, text % ", ".join(nodes), nodes=",".join(nodes))] if nodes else []
 
 
-def with_remedies(found: Sequence[ToFix], generation: str, in_standby: bool) -> list[Advised]:
-    return [
-        Advised(code, sentence, play_for(code, generation, in_standby).format(**values))
-        for code, sentence, values in found
-    ]
+def with_plays(found: Sequence[Finding], generation: str, in_standby: bool) -> list[Finding]:
+    plays = [play_for(one.code, generation, in_standby).format(**one.values) for one in found]
+    return [replace(finding, play=play) for finding, play in zip(found, plays)]
+
+
+def by_play(found: Sequence[Finding]) -> dict[str, list[Finding]]:
+    """Group the causes by the play that ends them, in the order in which the plays help."""
+    groups: dict[str, list[Finding]] = {}
+    for cause in by_cause(found):
+        groups.setdefault(cause.play, []).append(cause)
+    return groups
 
 
 def needs_attention(
     look: Look,
-    members: Sequence[ToFix],
-    slices: Sequence[ToFix],
+    members: Sequence[Finding],
+    slices: Sequence[Finding],
     certificates: Sequence[Mapping[str, Any]],
     keepers: Mapping[str, Report] | None,
-) -> list[ToFix]:
+) -> list[Finding]:
     """The most urgent first. ``keepers``: what they answer, None if they were not asked."""
+    invalid = {("tls", v.id) for v in look.views if v.trouble and v.trouble.has_invalid_certificate}
     members = [
-        entry._replace(code="invalid_certificate") if REPLACE in entry.sentence else entry
+        replace(entry, code="invalid_certificate") if (entry.code, entry.node) in invalid else entry
         for entry in members
     ]
     if not look.holds("majority"):  # until it is back, no member may restart
@@ -134,7 +129,7 @@ def needs_attention(
     return [*(members or slices), *of_certificates(certificates), *of_saving]
 
 
-def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
+def of_keepers(reports: Mapping[str, Report], look: Look) -> list[Finding]:
     members = [view.id for view in look.answering]
     told = {node: reports[node] for node in members if node in reports}
     behind = [i for i, r in told.items() if r.trouble or r.is_behind]
@@ -154,7 +149,7 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     ]
 
 
-def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[ToFix]:
+def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[Finding]:
     """``certificates``: from aether_info, each of a ``node`` or in a ``file`` here."""
     found = []
     for known in certificates:
@@ -165,7 +160,8 @@ def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[ToFix]:
             if known.get("is_authority"):
                 code, how = "authority_certificate", NEW_AUTHORITY
             name = known.get("file") or known["node"]
-            found.append(ToFix(code, f"The certificate of {name} ends in {days:.1f} days. {how}"))
+            opening = Opening("The certificate of {names}")
+            found.append(about(name, code, f"ends in {days:.1f} days.", opening, remedy=how))
     return found
 
 
@@ -177,7 +173,7 @@ def of_slices(
     saved: bool,
     advice: Advice,
     blocked: Collection[Place] = (),
-) -> list[ToFix]:
+) -> list[Finding]:
     """What helps slices that do not run as wanted.
 
     ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
@@ -191,11 +187,11 @@ def of_slices(
             how = advice.REMOVED_BUT_SAVED
         text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
         text %= (blueprint, event.artifact, event.node, event.reason, how)
-        found.append(ToFix("removed_but_saved" if saved else "removed", text))
+        found.append(flagged("removed_but_saved" if saved else "removed", text))
     seen = look.layout
     for artifact, wanted in seen.targets.items():
         old = [note for note in old_entries if " %s " % artifact in note]
-        for sentence in unsettled(look, [artifact])[:1]:
+        for finding in unsettled_slice(look, artifact)[:1]:
             room = len(seen.on_duty)
             code = "moving"
             why = PASSES
@@ -213,11 +209,11 @@ def of_slices(
                 code = "no_room"
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
             values = {"artifact": artifact, "count": room}
-            found.append(ToFix(code, " ".join([sentence, *old, why]), values))
+            found.append(replace(finding, code=code, remedy=" ".join([*old, why]), values=values))
     return found
 
 
-def of_routes(routing: Routing, can_share: bool) -> list[ToFix]:
+def of_routes(routing: Routing, can_share: bool) -> list[Finding]:
     delivery = routing.delivery
     sentences_by_code = {
         "lost_routes": replace(routing, unread={}).route_problems(),
@@ -227,7 +223,7 @@ def of_routes(routing: Routing, can_share: bool) -> list[ToFix]:
         "misdirected": delivery.publisher_problems(),
         "unread_subscriptions": delivery.unknowns(),
     }
-    return [ToFix(code, text) for code, texts in sentences_by_code.items() for text in texts]
+    return [flagged(code, text) for code, texts in sentences_by_code.items() for text in texts]
 
 
 def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
@@ -239,25 +235,14 @@ def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
     return lines
 
 
-def _item(sentence: str) -> list[str]:
-    """Wrap a finding. What follows a line break is a command, and stays whole."""
-    text, *commands = sentence.split("\n")
-    return [*ITEM.wrap(text), *(f"    {command}" for command in commands)]
-
-
-def attention_lines(
-    found: Sequence[Advised], command: str, nodes: Collection[str] = ()
-) -> list[str]:
-    """What to fix as text, with the command for it.
-
-    ``command``: the text before the name of a play. ``nodes``: the members.
-    """
+def attention_lines(found: Sequence[Finding], command: str) -> list[str]:
+    """What to fix as text, with the commands. ``command``: the text before the name of a play."""
     lines = ["", "Needs attention:"] if found else []
-    for play in dict.fromkeys(entry.play for entry in found):
-        sentences = once_each((entry.sentence for entry in found if entry.play == play), nodes)
-        lines += [line for sentence in sentences for line in _item(sentence)]
+    for play, causes in by_play(found).items():
+        for cause in causes:
+            lines += [*ITEM.wrap(cause.sentence), *(f"    {own}" for own in cause.commands)]
         if play:
             lines.append(f"    {command_for(play, command)}")
-        elif any(entry.code not in NO_DEAD_END for entry in found if not entry.play):
+        elif any(cause.code not in NO_DEAD_END for cause in causes):
             lines.append(f"    {NO_REMEDY}")
     return lines

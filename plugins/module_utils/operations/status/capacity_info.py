@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ...basics.causes import by_cause, explain, once_each
+from ...basics.causes import by_cause, explain, in_words
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import WARNING, Finding
+from ...basics.option_names import named
 from ...basics.options import options
 from ...cluster.capacity import ADD_NODE, CRITICAL, LEVELS, OK, advise
 from ...cluster.heap import HeapEstimate
@@ -46,6 +47,7 @@ LIMITS_OF_MORE = (
     "More nodes help slices that then get more instances (scale_slices): each node runs one. They"
     " do not help writes to the cluster, which pass all members."
 )
+VARIABLES = {"window": "aether_window_seconds"}
 
 
 def run(params: Options, session: Session) -> Data:
@@ -54,28 +56,28 @@ def run(params: Options, session: Session) -> Data:
     """
     window = params["window"]
     if not 0.1 <= window <= 3600:
-        raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
+        raise AetherError("bad_input", f"{named('window')} must be from 0.1 to 3600 seconds.")
     look = session.look()
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)
     history = estimate_heap(session)
     sizes = session.generation.advice.SIZES
-    report = capacity_report(look, loads, params["profile"], sizes, history, params["command"])
+    report, findings = capacity_report(
+        look, loads, params["profile"], sizes, history, params["command"]
+    )
     advice = report["advice"]
     result = common_result(session, look, **report)
     result["history"] = history.as_data() if history else None
     if advice["cpu"] is None:
-        troubles = ["%s: %s" % (load.node, load.trouble) for load in loads]
-        why = " ".join(once_each(troubles, look.ids))
+        why = in_words(load.trouble.of(load.node) for load in loads if load.trouble)
         text = "No member could be measured, so there is no advice: %s" % why
         raise AetherError("not_measured", text, result=result, members=result["members"])
     least = (*LEVELS, "none").index(params["fail_on"])
-    reached = [f for f in advice["findings"] if LEVELS.index(f["level"]) >= least]
+    reached = [finding for finding in findings if LEVELS.index(finding.level) >= least]
     if reached:
-        text = explain(Finding.from_data(finding) for finding in reached)
         about = {"level": advice["level"], "action": advice["action"]}
-        codes = sorted({finding["code"] for finding in reached})
-        text = "%s %s" % (advice["sentence"], text)
+        codes = sorted({finding.code for finding in reached})
+        text = "%s %s" % (advice["sentence"], explain(reached))
         raise AetherError("capacity", text, result=result, codes=codes, **about)
     return result
 
@@ -87,8 +89,8 @@ def capacity_report(
     sizes: tuple[int, int] = (1, MOST),
     history: HeapEstimate | None = None,
     command: str = COMMAND,
-) -> Data:
-    """Build the part of the result that aether_capacity_info and _aether_plan_info share."""
+) -> tuple[Data, list[Finding]]:
+    """Return the result that aether_capacity_info and _aether_plan_info share, and its findings."""
     slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
     advice = advise(loads, profile or "", look.layout.targets, degraded, sizes, history, slices)
@@ -98,16 +100,19 @@ def capacity_report(
     table += ["", advice["sentence"], *_what_to_type(advice, slices, command)]
     table += [OF_FORMULA, advice["formula"]] if advice["formula"] else []
     table += [history.sentence()] if history and history.fits else []  # else it is a finding
-    for cause in by_cause(Finding.from_data(finding) for finding in advice["findings"]):
+    findings = advice["findings"]
+    advice["findings"] = [one.as_data("code", "level", "node", "sentence") for one in findings]
+    for cause in by_cause(findings):
         label = "note" if cause.level == OK else cause.level
         table.append(f"- {label}: {cause.sentence}")
-    return {
+    report = {
         "msg": ("%(sentence)s %(formula)s" % advice).strip(),
         "advice": advice,
         "members": [load.as_data() for load in loads],
         "slices": [one.as_data() for one in slices],
         "table": table,
     }
+    return report, findings
 
 
 def _what_to_type(

@@ -14,32 +14,32 @@ from ...basics.findings import ERROR, Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ..members.comparison import Comparison, merged
-from .attention import ToFix
+from .attention import flagged
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
 CAUSES = ("not_ours", "missing_jar", "overridden", "masked", "newer_release", "firewall")
 
 
-def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[ToFix]:
+def with_hosts(others: Sequence[Finding], found: Comparison, look: Look) -> list[Finding]:
     """All that needs attention, in the order in which the plays help."""
     unfit = [finding for finding in found.unfit if finding.level == ERROR]
     refused = {("not_applied", finding.node) for finding in unfit}  # so no restart is advised
     findings = [one for one in found.findings if (one.code, one.node) not in refused]
-    told = [ToFix(finding.code, finding.sentence) for finding in merged(findings)]
-    first = [ToFix(one.code, one.sentence) for one in (*found.lost_jars, *merged(unfit))]
+    told = merged(findings)
+    first = [*found.lost_jars, *merged(unfit)]
     first += [entry for entry in told if entry.code in CAUSES]
     last = [entry for entry in told if entry.code not in CAUSES and look.holds("majority")]
     return [*first, *others, *last]
 
 
-def stale_locks(hosts: Sequence[Host]) -> list[ToFix]:
+def stale_locks(hosts: Sequence[Host]) -> list[Finding]:
     """One finding for each run that has died, and whose lock keeps other controllers out."""
     hosts_by_run: dict[str, list[Host]] = {}
     for host in hosts:
         if host.state.stale_lock:
             hosts_by_run.setdefault(host.state.stale_lock["run"], []).append(host)
     return [
-        ToFix("stale_lock", _describe_lock(locked), {"run": shlex.quote(run)})
+        flagged("stale_lock", _describe_lock(locked), run=shlex.quote(run))
         for run, locked in hosts_by_run.items()
     ]
 

@@ -11,27 +11,30 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
+from dataclasses import replace
 
+from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.model import DECOMMISSIONED, DRAINING
-from .attention import ToFix
 
 END_IT = "When its maintenance is over, end the drain of {}, which also restores lowered counts:"
 
 
-def mark_drained(found: Sequence[ToFix], look: Look) -> list[ToFix]:
+def mark_drained(found: Sequence[Finding], look: Look) -> list[Finding]:
     """Tell drained members from others that are not on duty, where a drain can be undone."""
     off_duty = [m.id for m in look.members.values() if m.state in (DRAINING, DECOMMISSIONED)]
-    drained = {
-        reason.sentence: ToFix("drained", reason.sentence, {"node": reason.node})
-        for reason in look.reasons
-        if reason.code == "not_on_duty" and reason.node in off_duty
-    }
-    return [drained.get(entry.sentence, entry) for entry in found]
+    return [
+        replace(entry, code="drained")
+        if entry.code == "not_on_duty" and entry.node in off_duty
+        else entry
+        for entry in found
+    ]
 
 
-def with_ends_of_drains(found: Sequence[ToFix], hosts: Sequence[Host], command: str) -> list[ToFix]:
+def with_ends_of_drains(
+    found: Sequence[Finding], hosts: Sequence[Host], command: str
+) -> list[Finding]:
     """Add the task that ends each drain. It also ends the findings ``lowered``, so they come first.
 
     ``command``: the text before the name of a playbook.
@@ -39,12 +42,12 @@ def with_ends_of_drains(found: Sequence[ToFix], hosts: Sequence[Host], command: 
     if not any(entry.code == "drained" for entry in found):
         return list(found)
     host_names = {host.id: host.host for host in hosts}
-    advised = [entry._replace(code="drained") for entry in found if entry.code == "lowered"]
+    advised = [replace(entry, code="drained") for entry in found if entry.code == "lowered"]
     for entry in found:
         if entry.code == "drained":
-            node = str(entry.values["node"])
+            node = str(entry.node)
             task = _task_that_ends(node, host_names.get(node, node), command)
-            advised.append(ToFix("drained", f"{entry.sentence} {END_IT.format(node)}\n{task}"))
+            advised.append(replace(entry, remedy=END_IT.format(node), commands=(task,)))
         elif entry.code != "lowered":
             advised.append(entry)
     return advised

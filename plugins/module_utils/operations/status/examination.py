@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import Finding
 from ...basics.standby import Standby
 from ...basics.waiting import Polled, wait_until
 from ...cluster.count_rule import VARIABLE, describe_changes
@@ -36,13 +37,12 @@ from ..routes import confirmed_routing
 from ..session import Session
 from .application_check import ApplicationCheck
 from .attention import (
-    Advised,
-    ToFix,
+    flagged,
     needs_attention,
     of_nodes,
     of_routes,
     of_slices,
-    with_remedies,
+    with_plays,
 )
 from .compared_hosts import stale_locks, with_hosts
 from .drains import with_ends_of_drains
@@ -114,23 +114,23 @@ class Examination:
             return prevailing(report.standby for report in self.keepers.values())
         return standby_of(self.hosts)
 
-    def advise(self) -> list[Advised]:
+    def advise(self) -> list[Finding]:
         """List what needs attention, the most urgent first, with the playbook for each."""
         if self.standby.is_stopped:  # every playbook leaves it so
             running = [view.id for view in self.look.answering]
             to_fix = of_nodes("not_stopped", running, NOT_STOPPED)
         else:
             to_fix = self._with_causes(self._findings())
-        return with_remedies(to_fix, self.generation.name, not self.standby.gets_traffic)
+        return with_plays(to_fix, self.generation.name, not self.standby.gets_traffic)
 
-    def _findings(self) -> list[ToFix]:
+    def _findings(self) -> list[Finding]:
         session, hosts, compares = self.session, self.hosts, self.params["compare"]
         first = [
             *(stale_locks(hosts) if compares else ()),  # the lock refuses the other remedies
             *of_crashes(hosts),  # a start does not help such a member for long
             *with_hosts(self._of_cluster(), self.compared, self.look),
-            *(ToFix("open_route", sentence) for sentence in self.open_routes),
-            *(ToFix("security_overrides", text) for text in read_stored_overrides(session)),
+            *(flagged("open_route", sentence) for sentence in self.open_routes),
+            *(flagged("security_overrides", text) for text in read_stored_overrides(session)),
             *(_lowered(session, hosts) or _count_drift(session, self.params)),
         ]
         findings = with_ends_of_drains(first, hosts, self.params["command"])
@@ -138,10 +138,10 @@ class Examination:
             findings += _small_heap(session, self.look)
             findings += [*of_strangers(self.look), *of_saved_states(hosts)]
         # Last, because each other finding may be the cause of failed requests.
-        unfinished = [ToFix("unfinished_deploy", text) for text in self.unfinished]
+        unfinished = [flagged("unfinished_deploy", text) for text in self.unfinished]
         return [*findings, *(unfinished or self.application.findings())]
 
-    def _of_cluster(self) -> list[ToFix]:
+    def _of_cluster(self) -> list[Finding]:
         advice, keepers = self.generation.advice, self.keepers or {}
         slices = self._of_slices()
         hosts_up = {*keepers, *(host.id for host in self.hosts if host.state.current_jar)}
@@ -153,7 +153,7 @@ class Examination:
             *advice.of_changes(self.look),
         ]
 
-    def _of_slices(self) -> list[ToFix]:
+    def _of_slices(self) -> list[Finding]:
         session, look, advice = self.session, self.look, self.generation.advice
         failed = not_started(self.events)
         is_saved = any(report.version for report in (self.keepers or {}).values())
@@ -163,10 +163,10 @@ class Examination:
         )
         with suppress(AetherError):  # the table shows a member that does not answer
             downgraded = session.generation.members.downgraded(session)
-            findings += [ToFix("downgraded", sentence) for sentence in downgraded.values()]
+            findings += [flagged("downgraded", sentence) for sentence in downgraded.values()]
         return findings
 
-    def _with_causes(self, findings: list[ToFix]) -> list[ToFix]:
+    def _with_causes(self, findings: list[Finding]) -> list[Finding]:
         """Put what the hosts explain in the place of its effects."""
         look, hosts = self.look, self.hosts
         named = with_peer_lists(with_identities(findings, look, hosts), look, hosts)
@@ -186,31 +186,31 @@ def _keepers(params: Options, session: Session) -> dict[str, Report]:
     return reports
 
 
-def _held(session: Session) -> list[ToFix]:
+def _held(session: Session) -> list[Finding]:
     """Failed migrations, where they keep slices from starting."""
     told = session.ask_witness(session.dialect.holding_schemas)
     return [
-        ToFix("failed_migration", finding.sentence, {"database": section})
+        flagged("failed_migration", finding.sentence, database=section)
         for section, schema in sorted((told or {}).items())
         for finding in holding({section: schema})
     ]
 
 
-def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
+def _lowered(session: Session, hosts: Sequence[Host]) -> list[Finding]:
     """What drains have lowered, and not restored. Only the notes on the hosts show it."""
     if not any(host.state.has_drains for host in hosts):
         return []
     try:
         sentences = session.generation.members.lowered_counts(session)
     except AetherError as error:
-        return [ToFix("unreadable_drain", error.message)]
-    return [ToFix("lowered", sentence) for sentence in sentences]
+        return [flagged("unreadable_drain", error.message)]
+    return [flagged("lowered", sentence) for sentence in sentences]
 
 
-def _count_drift(session: Session, params: Options) -> list[ToFix]:
+def _count_drift(session: Session, params: Options) -> list[Finding]:
     """More instances than the inventory asks for are no drift: the autoscaler adds some."""
     if reason := params["unusable"].get("slice_instances"):
-        return [ToFix("slice_instances", f"The instance counts are not compared: {reason}")]
+        return [flagged("slice_instances", f"The instance counts are not compared: {reason}")]
     rule = rule_of(params)
     if not session.last.holds("majority"):
         return []
@@ -218,21 +218,22 @@ def _count_drift(session: Session, params: Options) -> list[ToFix]:
         plan = plan_counts(session, rule, count_members(session.last))
     except AetherError as error:
         sentence = f"{VARIABLE} is not compared: {error.message}"
-        return [ToFix("slice_instances", sentence)] if rule else []
+        return [flagged("slice_instances", sentence)] if rule else []
     mistakes = [*(refusal.sentence for refusal in plan.ruled.refusals), *plan.ruled.warnings]
-    to_fix = [ToFix("slice_instances", sentence) for sentence in mistakes]
+    to_fix = [flagged("slice_instances", sentence) for sentence in mistakes]
     higher = plan.to_raise(len(session.last.layout.on_duty))
     for source, counts in ((VARIABLE, plan.ruled.counts), ("The blueprint", plan.own)):
         changes = describe_changes(plan.running, {a: n for a, n in higher.items() if a in counts})
         if changes:
-            to_fix.append(ToFix("fewer_instances", f"{source} asks for more instances: {changes}."))
+            to_fix.append(
+                flagged("fewer_instances", f"{source} asks for more instances: {changes}.")
+            )
     with suppress(AetherError):  # the blueprints could be read a moment ago
-        unheld = session.slices.unheld_counts({**doubtful_subscribers(session), **plan.counts})
-        to_fix += [ToFix(finding.code, finding.sentence) for finding in unheld]
+        to_fix += session.slices.unheld_counts({**doubtful_subscribers(session), **plan.counts})
     return to_fix
 
 
-def _small_heap(session: Session, look: Look) -> list[ToFix]:
+def _small_heap(session: Session, look: Look) -> list[Finding]:
     """Without a majority, no member may restart."""
     history = estimate_heap(session) if look.holds("majority") else None
-    return [ToFix(f.code, f.sentence) for f in history.findings()] if history else []
+    return history.findings() if history else []

@@ -8,14 +8,16 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ...basics.errors import Data
+from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ..members.identities import misleading_codes, wrong_identities
 from ..members.old_nodes import OF_OLD_NODES, old_nodes, way_to_move
-from .attention import ToFix, of_nodes
+from .attention import flagged, of_nodes
 
 STRANGER = (
     "%s is connected to the members and may get slices, but is no member of the cluster. If it was"
@@ -24,13 +26,13 @@ STRANGER = (
 )
 CRASHES = (
     "{node} keeps crashing: systemd has restarted it {count} times in the last {minutes} minutes."
-    " To find the cause, read its log on the host {host}:\nsudo {log_command}"
+    " To find the cause, read its log on the host {host}:"
 )
 
 
-def with_identities(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
+def with_identities(others: Sequence[Finding], look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Begin with nodes that have another id or host, and leave out what follows from that."""
-    causes = [ToFix(finding.code, finding.sentence) for finding in wrong_identities(look, hosts)]
+    causes = wrong_identities(look, hosts)
     misleading = misleading_codes(look, hosts)
     if not causes and (elsewhere := old_nodes(look, hosts)):
         causes = [way_to_move(elsewhere, look, hosts)]
@@ -38,23 +40,25 @@ def with_identities(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) 
     return [*causes, *(entry for entry in others if entry.code not in misleading)]
 
 
-def of_strangers(look: Look) -> list[ToFix]:
+def of_strangers(look: Look) -> list[Finding]:
     """A node that the peer lists still have is a finding of its own, unless it is retired."""
     connected = {node for view in look.answering for node in view.peers}
     listed = {node for view in look.answering for node in view.core_nodes} - set(look.retired)
     return of_nodes("connected_stranger", sorted(connected - listed - set(look.ids)), STRANGER)
 
 
-def of_crashes(hosts: Sequence[Host]) -> list[ToFix]:
+def of_crashes(hosts: Sequence[Host]) -> list[Finding]:
     """Name members that keep crashing. Between two crashes, such a member looks healthy."""
-    return [
-        ToFix("keeps_crashing", CRASHES.format(node=host.id, host=host.host, **host.state.crashes))
-        for host in hosts
-        if host.state.crashes.get("count", 0) > 1
-    ]
+    return [_crashing(host) for host in hosts if host.state.crashes.get("count", 0) > 1]
 
 
-def of_saved_states(hosts: Sequence[Host]) -> list[ToFix]:
+def _crashing(host: Host) -> Finding:
+    crashes = host.state.crashes
+    finding = flagged("keeps_crashing", CRASHES.format(node=host.id, host=host.host, **crashes))
+    return replace(finding, commands=(f"sudo {crashes['log_command']}",))
+
+
+def of_saved_states(hosts: Sequence[Host]) -> list[Finding]:
     """Name states that most hosts have passed over. A single one may have missed a change."""
     copies = defaultdict(list)
     for host in hosts:
@@ -64,9 +68,9 @@ def of_saved_states(hosts: Sequence[Host]) -> list[ToFix]:
     return [_damaged(*same[0]) for same in copies.values() if len(same) >= needed]
 
 
-def _damaged(host: str, state: Data) -> ToFix:
+def _damaged(host: str, state: Data) -> Finding:
     number = state["number"]
-    return ToFix(
+    return flagged(
         "damaged_state",
         f"The saved state {number} is damaged, and the cluster has started without it. Repeat"
         f" the last changes before the outage; {state['path']} on {host} may show them. Then"

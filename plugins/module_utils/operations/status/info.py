@@ -160,7 +160,7 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         *([] if is_stopped else examined.application.lines()),
         *route_lines(examined.routing, extras),
         *(not_compared(examined.hosts, bool(session.disks)) if params["compare"] else []),
-        *attention_lines(advised, params["command"], look.ids),
+        *attention_lines(advised, params["command"]),
     ]
     saved = {
         member: {**report.version._asdict(), "current": report.current}
@@ -175,7 +175,10 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         msg=look.why_not("majority")
         or holds(look, "complete" if document["complete"] else "majority"),
         table=table,
-        attention=[{"sentence": entry.sentence, "play": entry.play} for entry in advised],
+        attention=[
+            {"sentence": "\n".join([entry.sentence, *entry.commands]), "play": entry.play}
+            for entry in advised
+        ],
         application=examined.application.as_data(),
         release=release,
         node_ids={view.id: node_id(view) for view in look.answering},

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.refusals import OUTDATED
 from ...cluster.remedies import play_for
-from .attention import ToFix
+from .attention import flagged
 
 GONE = "%s: the member does not run, and the inventory lacks its host."
 SILENT = "%s: neither the member nor its host answers."
@@ -24,9 +25,9 @@ ON_NEW_HOSTS = (
 BEFORE_A_REPLACEMENT = ("former_address", "former_addresses")
 
 
-def outdated_inventory(running: Sequence[str]) -> ToFix:
+def outdated_inventory(running: Sequence[str]) -> Finding:
     """``running``: members that the inventory lacks. No command is advised that removes them."""
-    return ToFix("not_in_inventory", OUTDATED % ", ".join(running))
+    return flagged("not_in_inventory", OUTDATED % ", ".join(running))
 
 
 def outdated_line(look: Look) -> list[str]:
@@ -36,12 +37,12 @@ def outdated_line(look: Look) -> list[str]:
     return [line, ""] if names else []
 
 
-def removal(dead: Sequence[str]) -> ToFix:
+def removal(dead: Sequence[str]) -> Finding:
     sentence = f"{GONE % ', '.join(dead)} {_if_it_returns(())} Otherwise remove the member."
-    return ToFix("not_removed", sentence, {"nodes": ",".join(dead)})
+    return flagged("not_removed", sentence, nodes=",".join(dead))
 
 
-def replacement(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) -> ToFix:
+def replacement(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) -> Finding:
     """Advise to replace members that the inventory lacks. ``new``: hosts that are no members."""
     sentences = [
         GONE % ", ".join(dead),
@@ -54,7 +55,7 @@ def replacement(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) ->
 
 def replacement_of_unreachable(
     dead: Sequence[str], new: Sequence[str], needs_old_ids: bool
-) -> ToFix:
+) -> Finding:
     """The same for members whose hosts are still in the inventory."""
     sentences = [
         SILENT % ", ".join(dead),
@@ -65,33 +66,33 @@ def replacement_of_unreachable(
     return _replacing(dead, " ".join(sentences))
 
 
-def start_of_unreachable(members: Sequence[str], has_majority: bool) -> ToFix:
+def start_of_unreachable(members: Sequence[str], has_majority: bool) -> Finding:
     """Advise on such members while the inventory has no host to take their place."""
     names = ", ".join(members)
     if not has_majority:
-        return ToFix("down", f"{SILENT % names} If a host can come back, start it.")
+        return flagged("down", f"{SILENT % names} If a host can come back, start it.")
     command = play_for("not_replaced").format(**_replacing(members, "").values)
     sentence = (
         f"{SILENT % names} If the host is gone for good, give {names} a new host in the inventory,"
         f" under the same name, and run {command}. Otherwise start that host."
     )
-    return ToFix("down", sentence)
+    return flagged("down", sentence)
 
 
-def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> ToFix:
+def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> Finding:
     """The same once the inventory gives the ids of these members to new hosts."""
     sentence = ON_NEW_HOSTS % ", ".join(members)
     return _replacing(members, " ".join([sentence, *added_later(new)]))
 
 
-def without_effects(to_fix: Sequence[ToFix]) -> list[ToFix]:
+def without_effects(to_fix: Sequence[Finding]) -> list[Finding]:
     """Leave out what a replacement fixes, too."""
     is_due = any(entry.code == "not_replaced" for entry in to_fix)
     return [entry for entry in to_fix if not (is_due and entry.code in BEFORE_A_REPLACEMENT)]
 
 
-def _replacing(dead: Sequence[str], sentence: str) -> ToFix:
-    return ToFix("not_replaced", sentence, {"node": dead[0], "nodes": ",".join(dead)})
+def _replacing(dead: Sequence[str], sentence: str) -> Finding:
+    return flagged("not_replaced", sentence, node=dead[0], nodes=",".join(dead))
 
 
 def _if_it_returns(new: Sequence[str]) -> str:

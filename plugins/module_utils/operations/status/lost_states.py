@@ -8,11 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...saving.host_states import TO_DISCARD, HostStates
 from ...saving.restart_journal import RestartRun, interrupted_run
-from .attention import ToFix
+from .attention import flagged
 
 UNREACHED = (
     "These hosts cannot be reached: {hosts}. The playbook needs them, so start them first. If one"
@@ -22,7 +23,7 @@ UNREACHED = (
 OBSTACLES = ("masked", "overridden", "newer_release")  # they refuse that playbook, too
 
 
-def with_lost_states(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
+def with_lost_states(others: Sequence[Finding], look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Add an unfinished full restart or the lost states, and leave out what follows from them."""
     run = interrupted_run(hosts)
     if run and not any(view.blueprints for view in look.answering):
@@ -38,16 +39,16 @@ def with_lost_states(others: Sequence[ToFix], look: Look, hosts: Sequence[Host])
             sentences.append(UNREACHED.format(hosts=", ".join(unreached)))
         command = " ".join([run.command, *breaks])
         obstacles = [entry for entry in others if entry.code in OBSTACLES]
-        finishing = [ToFix("interrupted", each, {"command": command}) for each in sentences]
+        finishing = [flagged("interrupted", each, command=command) for each in sentences]
         return [*obstacles, *finishing]
     if not look.holds("majority"):
         return list(others)
     states = HostStates([host for host in hosts if host.keeps_states])
     to_fix = []
     for state in states.lost(look.layout.targets):
-        values = {"state": states.options_for(state)}
-        to_fix.append(ToFix("lost_state", states.loss_of(state), values))
-        to_fix.append(ToFix("unwanted_state", TO_DISCARD, values))
+        options = states.options_for(state)
+        to_fix.append(flagged("lost_state", states.loss_of(state), state=options))
+        to_fix.append(flagged("unwanted_state", TO_DISCARD, state=options))
     return [*(entry for entry in others if not (to_fix and entry.code == "not_restored")), *to_fix]
 
 

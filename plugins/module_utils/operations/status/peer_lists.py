@@ -12,12 +12,13 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.model import View
 from ...host.installed.belonging import LIST_ALL_IDS, node_id_of, peers_of
 from ..members.identities import ABOUT_HEALTH, ABOUT_LISTS
-from .attention import ToFix, of_nodes
+from .attention import of_nodes
 
 INVENTED_ID = re.compile(r"node-.+-\d{4,5}")  # of a peer that was given as HOST:PORT
 WITHOUT_IDS = f"%s: --peers has entries HOST:PORT, for which Aether invents ids. {LIST_ALL_IDS}"
@@ -29,14 +30,14 @@ EFFECTS = {
 }
 
 
-def with_peer_lists(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
+def with_peer_lists(others: Sequence[Finding], look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Put this cause in the place of its effects, whose playbooks would refuse."""
     causes = _wrong_lists(look, hosts)
     effects = EFFECTS if causes else ()
     return [*causes, *(entry for entry in others if entry.code not in effects)]
 
 
-def _wrong_lists(look: Look, hosts: Sequence[Host]) -> list[ToFix]:
+def _wrong_lists(look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Name the nodes as the inventory does: without --node-id they answer with a random one."""
     # The runbook's API has no ids in its peer lists, and those of 1.0.0-rc4 are only seeds.
     views = {

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.setting_changes import setting_changes
-from .attention import ToFix
+from .attention import flagged
 
 EFFECTS = ("tls", "silent")
 CHANGED = (
@@ -21,7 +22,7 @@ CHANGED = (
 )
 
 
-def with_tls_change(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
+def with_tls_change(others: Sequence[Finding], look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Put one finding in the place of each member's error.
 
     The files tell it, because a handshake with a plain port may only time out.
@@ -31,7 +32,7 @@ def with_tls_change(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) 
         return list(others)
     turns_on = "=https:" in running[0].endpoint
     sentence = CHANGED.format(running="without" if turns_on else "with")
-    change = ToFix("tls_changed", sentence, {"before": "false" if turns_on else "true"})
+    change = flagged("tls_changed", sentence, before="false" if turns_on else "true")
     return [*(entry for entry in others if entry.code not in EFFECTS), change]
 
 

@@ -145,7 +145,7 @@ def test_the_wrong_scheme_either_way(node, plain):
 ])
 def test_the_words_of_the_product_itself(recording, part):
     said = json.loads((RECORDINGS / (recording + ".json")).read_text())["response"]["error"]
-    assert part in tls_trouble(Endpoint("https://10.0.0.1:8080"), said, 1.0, False)
+    assert part in str(tls_trouble(Endpoint("https://10.0.0.1:8080"), said, 1.0, False))
 
 
 def test_without_the_library_it_takes_certificates_from_the_controller(node, monkeypatch):

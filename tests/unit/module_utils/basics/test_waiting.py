@@ -90,7 +90,7 @@ def test_progress_reminds_of_a_long_wait_with_its_duration():
 
 def test_progress_is_shorter_than_the_sentence_for_an_error():
     said = []
-    sentence = "org.example:cart:1.0.0 is on n1:host:8090 in the view of n1, n2.example, n3."
+    sentence = "org.example:cart:1.0.0 is on n1:host:8090."
     result = wait(Clock(), lambda: (False, sentence), 1, progress=said.append)
     assert said == ["cart:1.0.0 is on n1:host:8090."]
     assert result.last == sentence

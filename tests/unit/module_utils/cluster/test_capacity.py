@@ -28,6 +28,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load imp
     left_with,
     overload,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.refusals import MOST
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.sizing import (
     PROFILES,
@@ -57,12 +58,13 @@ def same(count, **values):
 
 
 def silent(node, down=True):
-    return Load(node, trouble="no connection.", down=down)
+    return Load(node, trouble=Trouble("down" if down else "hanging", "no connection."))
 
 
 def advise(members, profile="", wanted=MappingProxyType({}), degraded=""):
     """The advice as an object, with its findings as objects."""
-    text = json.dumps(capacity.advise(members, profile, wanted, degraded))
+    advice = capacity.advise(members, profile, wanted, degraded)
+    text = json.dumps(advice, default=lambda f: f.as_data("code", "level", "node", "sentence"))
     return json.loads(text, object_hook=lambda found: SimpleNamespace(**found))
 
 

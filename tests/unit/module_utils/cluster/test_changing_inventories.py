@@ -27,7 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
-    with_remedies,
+    with_plays,
 )
 from simnode.testing import SimCluster
 from support.clusters.builders import cluster, gone, member
@@ -51,7 +51,7 @@ def seen_with(listed, everyone, dead=()):
 
 
 def advised(look, hosts_up=()):
-    return with_remedies(advice.of_members(look.as_reported, (), hosts_up), "", in_standby=False)
+    return with_plays(advice.of_members(look.as_reported, (), hosts_up), "", in_standby=False)
 
 
 def removing(look, *nodes, **options):

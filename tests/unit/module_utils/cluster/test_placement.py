@@ -155,7 +155,7 @@ def test_done_only_when_decommissioned_and_empty_in_every_view():
     still = running(
         THREE, placed(CART, ["n1", "n2"]) + placed(CART, ["n3"], "UNLOADING"), **gone_from
     )
-    assert why_not_drained(still, "n3") == ["n3 still runs cart in the view of n1, n2, n3"]
+    assert why_not_drained(still, "n3") == ["n3 still runs cart"]
     views = running(THREE, placed(CART, ["n1", "n2"]), **gone_from).views
     late = cluster(
         views[0],

@@ -61,7 +61,9 @@ def test_a_header_need_not_be_text(judge, value):
     "headers", [{"X-A": None}, {"X-A": ["b"]}, {"X-A": "größe"}, {"X-A": "b\nc"}, {"X A": "b"}]
 )
 def test_a_header_that_cannot_be_sent_is_refused(judge, headers):
-    with pytest.raises(AetherError, match="The header 'X.A' of check_headers cannot be sent"):
+    with pytest.raises(
+        AetherError, match="The header 'X.A' of aether_check_headers cannot be sent"
+    ):
         judge(headers=headers)
 
 

@@ -11,7 +11,6 @@ import time
 import pytest
 from ansible import constants
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.causes import once_each
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
@@ -39,27 +38,6 @@ from support.plays.status_results import SAVED
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 EITHER = "1.0.0-alpha or the April candidate"
-
-
-@pytest.mark.parametrize(
-    ("form", "subjects", "merged"),
-    [
-        ("{0} knows no leader.", FIVE[:2], "n1, n2: each knows no leader."),
-        ("{0}: http://{0}:80 hangs.", FIVE[:2], "n1, n2: each hangs."),
-        ("{0}: no way to http://{0}.", FIVE[:2], "n1, n2: no way to http://n1, http://n2."),
-        ("The disk of {0} is full.", FIVE[:3], "The disk of n1, n2, n3 is full."),
-        ("org.shop:{0}:1.0.0 was autoscaled.", "abcd", "a, b, c, d: each was autoscaled."),
-        ("a.b:c:{0}.0.0 fails.", "12", "a.b:c:1.0.0, a.b:c:2.0.0: each fails."),
-        ("{0}: http://{0}:80 hangs.", ["n1", "n1"], "n1: http://n1:80 hangs."),
-    ],
-)
-def test_one_cause_is_said_once(form, subjects, merged):
-    assert once_each(map(form.format, subjects), FIVE) == [merged]
-
-
-def test_different_causes_stay_apart():
-    sentences = ["n1 follows n3.", "n2 follows n4.", "Start n1 first.", "Stop n1 first."]
-    assert once_each(sentences, FIVE) == sentences
 
 
 @pytest.fixture(scope="module")
@@ -154,19 +132,13 @@ def test_steps_that_did_not_run_are_not_reported():
 
 @pytest.mark.parametrize(("named", "lines"), [("1.0.0-alpha", 1), ("1.0.0-rc4", 2)])
 def test_the_version_is_not_repeated_after_the_preflight(named, lines):
-    finding = {"code": "release", "message": "The JAR of the inventory is %s." % named}
+    finding = {"code": "release", "evidence": named}
     assert len(ending([], aether__ready={"findings": [finding]})) == lines
 
 
 def test_only_notes_that_still_hold_end_the_play():
     plan = {"change": "start", "steps": [], "notes": ["Copies.", "Left."], "remaining": ["Left."]}
     assert results_of({"n1": {"aether__plan": {"plan": plan}}}, "n1")["closing_notes"] == ["Left."]
-
-
-def test_slices_that_lack_the_same_share_a_line():
-    lacks = ["org.example:%s:1.0.0 has 1 of 3 instances active." % name for name in ("cart", "tax")]
-    found = results_of({"n1": {"aether__status": {"unsettled": lacks}}}, "n1")
-    assert found["unsettled"] == ["cart, tax: each has 1 of 3 instances active."]
 
 
 def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):

@@ -5,9 +5,6 @@
 """A run succeeds only if what ran before it still runs."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    counts,
-)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import (
     build_run_end,
     scaled_slices,
@@ -76,9 +73,9 @@ def test_a_removal_ends_with_the_inventory_and_then_with_monitoring():
 
 
 @pytest.mark.parametrize(
-    ("verdict", "shown"), [(counts.NO_CHANGE, []), ("Scaled: cart.", ["Scaled: cart."])]
+    ("verdict", "shown"), [("", []), ("Scaled: cart.", ["Scaled: cart."])]
 )
 def test_the_last_lines_name_counts_only_if_they_have_changed(verdict, shown):
-    scaling = {"changed": True, "msg": f"{verdict}\nA remark."}
+    scaling = {"changed": True, "verdict": verdict, "remarks": ["A remark."]}
     run = RunState({"n1": {"aether__counts": scaling}}, "n1")
     assert scaled_slices(run) == [*shown, "A remark."]

@@ -12,7 +12,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.limits import STATE_FILE
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import lost_states
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
-    ToFix,
+    flagged,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import state_choice
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
@@ -174,7 +174,7 @@ def test_an_interrupted_full_restart_resumes_unless_the_keepers_have_moved_on():
 def test_status_and_save_state_name_the_interrupted_playbook(note, command):
     states = hosts_with(note=note, **ONE_COPY)
     down = cluster(*map(gone, THREE), ids=THREE)
-    (finding,) = lost_states.with_lost_states([ToFix("down", "")], down, states.hosts)
+    (finding,) = lost_states.with_lost_states([flagged("down", "")], down, states.hosts)
     assert (finding.code, finding.values) == ("interrupted", {"command": command})
     assert f"Run {command} with" in refusal(state_choice.before_backup, states, {}).message
 
@@ -198,7 +198,7 @@ def test_an_interrupted_playbook_needs_no_host_that_it_removes_as_dead():
 def test_an_interrupted_playbook_does_not_hide_what_refuses_it():
     states = hosts_with(note=RECOVERY, **ONE_COPY)
     down = cluster(*map(gone, THREE), ids=THREE)
-    others = [ToFix("overridden", ""), ToFix("masked", ""), ToFix("down", "")]
+    others = [flagged("overridden", ""), flagged("masked", ""), flagged("down", "")]
     findings = lost_states.with_lost_states(others, down, states.hosts)
     assert [finding.code for finding in findings] == ["overridden", "masked", "interrupted"]
 

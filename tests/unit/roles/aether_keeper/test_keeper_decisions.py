@@ -77,7 +77,7 @@ def first_restart(me, uptimes, tmp_path, monkeypatch):
 
     ``uptimes``: of the members that are out of sync, None for one that does not answer.
     """
-    from aether.cluster.symptoms import Member
+    from aether.cluster.health import Member
     from aether.generations.alpha.keeper import own_node
 
     members = {i: Member(i, True, True, True, i not in uptimes, True) for i in "abcde"}

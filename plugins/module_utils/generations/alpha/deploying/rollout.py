@@ -15,6 +15,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from ....basics.errors import AetherError
+from ....basics.option_names import named
 from ....cluster.blueprints import Blueprint, Document, Slice
 from ....cluster.extra_instances import wanted_counts
 from ....cluster.failures import deleted_on_request
@@ -29,13 +30,11 @@ from ..instances.route_tables import names
 from . import stand_in
 from .executor import Executor
 
-MAY_RUN_TWICE = (
-    " If {} may run twice for a while, more moves are possible with allow: [only_instance]."
-)
+MAY_RUN_TWICE = " If {} may run twice for a while, more moves are possible with {}."
 CONTINUE_AFTER_RESTART = (
     " The playbook rolling_restart makes the routes known again, and then continues; with"
     " aether_graceful, scale_slices restarts a member by itself. To accept failed requests instead,"
-    " set allow_lost_routes: true."
+    " set {}."
 )
 
 
@@ -159,8 +158,9 @@ class Rollout(PlainRollout):
                 return False
             if "lost_routes" not in self.plan.policy.allowed:
                 if singletons := self._owner.kept_single():
-                    error.message += MAY_RUN_TWICE.format(names(singletons))
-                error.message += CONTINUE_AFTER_RESTART
+                    consent = named("allow: [only_instance]")
+                    error.message += MAY_RUN_TWICE.format(names(singletons), consent)
+                error.message += CONTINUE_AFTER_RESTART.format(named("allow_lost_routes: true"))
                 raise
             self._owner.lower_at_once(self._lowered)
         return True

@@ -19,6 +19,7 @@ from http import HTTPStatus
 
 from ....basics.causes import explain
 from ....basics.errors import AetherError, Data, Options
+from ....basics.option_names import named
 from ....basics.options import with_defaults
 from ....cluster.drain_plan import (
     Counts,
@@ -44,7 +45,7 @@ from ..instances.owner import Leeway, owner_of
 from ..instances.route_plan import Move
 from ..instances.route_tables import names
 from .room import make_room
-from .room_advice import ACCEPT, safe_way, unsafe_way
+from .room_advice import safe_way, unsafe_way
 
 LOADS = ("LOAD", "LOADING")
 
@@ -71,7 +72,7 @@ def run(params: Options, session: Session) -> Data:
     if state == "settled":
         name = ""
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
-        advice = "Drain without make_room." if state == "drained" else RESTART_IT % name
+        advice = f"Drain without {named('make_room')}." if state == "drained" else RESTART_IT % name
         raise AetherError("cannot", f"{CANNOT % dialect.NAME} {advice}")
     owner = owner_of(session)
     lock = owner.debts.intents.locked(name) if name and not session.check_mode else nullcontext()
@@ -322,7 +323,7 @@ class Drain:
             self.owner.before_drain(Leeway(self.node), keep_room=True)
         except AetherError as error:
             if error.kind != "routes_at_risk" or "lost_routes" not in self.params["allow"]:
-                raise _with_advice(error, ACCEPT) from None
+                raise _with_advice(error, unsafe_way(())) from None
 
     def _look_and_repair(self) -> None:
         self.owner.start_repair(self.session.observe().layout.on(self.node))

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from ....basics.findings import Finding
+from ....cluster.drain_plan import room_for_drain
 from ....cluster.host import Host
 from ....cluster.look import Look
 from ....cluster.placement import only_host_of
@@ -81,7 +82,7 @@ def _runs_on_all(look: Look, artifact: str, members: int) -> bool:
     layout = look.layout
     count = layout.targets[artifact]
     has_started = len(layout.active(artifact)) >= min(count, len(layout.on_duty))
-    return has_started and count >= members
+    return has_started and count > room_for_drain(members)
 
 
 def _is_at_minimum(session: Session, look: Look, artifact: str) -> bool:

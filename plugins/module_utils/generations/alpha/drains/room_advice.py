@@ -12,16 +12,17 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
+from ....basics.option_names import named
+from ....cluster.drain_plan import room_for_drain
 from ....cluster.routes import Routing
 from ..instances.route_tables import names
 
 RESTART = "Run {restart}, which announces the routes, and drain again."
-CONSENT = "If {singletons} may run twice for a while, drain with allow: [only_instance]."
+CONSENT = "If {singletons} may run twice for a while, drain with {consent}."
 RESTART_AND_CONSENT = (
     "If {singletons} may run twice for a while, run {restart}, which announces the routes, and then"
-    " drain with allow: [only_instance]."
+    " drain with {consent}."
 )
-ACCEPT = "To drain all the same, set allow: [lost_routes]."
 MAY_RUN_TWICE = "Requests may fail then, and {} may run twice until its routes are safe."
 
 
@@ -39,16 +40,19 @@ def safe_way(
     routed = {artifact: wanted[artifact] for artifact in routing.routes}
     unloads = sum(count > lowered.get(artifact, count) for artifact, count in routed.items())
     # Extra instances protect the other slices, but must leave one member free for the drain.
-    known_on = members if min(routed.values(), default=0) >= members else members - 1
+    room = room_for_drain(members)
+    known_on = members if min(routed.values(), default=0) > room else room
     if unloads >= known_on:
         return ""
     needs_restart = any(map(routing.forgotten_hosts, routed))
     restart = "the playbook rolling_restart -e aether_drain=never"  # drains forget hosts again
     if singletons:
         sentence = RESTART_AND_CONSENT if needs_restart else CONSENT
-        return sentence.format(singletons=names(singletons), restart=restart)
+        consent = named("allow: [only_instance]")
+        return sentence.format(singletons=names(singletons), restart=restart, consent=consent)
     return RESTART.format(restart=restart) if needs_restart else ""
 
 
 def unsafe_way(singletons: Collection[str]) -> str:
-    return f"{ACCEPT} {MAY_RUN_TWICE.format(names(singletons))}" if singletons else ACCEPT
+    accept = f"To drain all the same, set {named('allow: [lost_routes]')}."
+    return f"{accept} {MAY_RUN_TWICE.format(names(singletons))}" if singletons else accept

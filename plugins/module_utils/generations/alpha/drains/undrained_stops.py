@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from ....cluster.drain_plan import room_for_drain
 from ....cluster.host import Host
 from ....cluster.look import Look
 from ....cluster.model import ON_DUTY
@@ -69,7 +70,7 @@ def _may_lack_room(look: Look, steps: Sequence[Step], tables: RouteTables) -> bo
     if not look.holds("complete"):
         return True
     # With a free member, a move can announce the instances that an unload has made unknown.
-    is_crowded = any(count >= len(look.layout.on_duty) for count in look.layout.targets.values())
+    is_crowded = max(look.layout.targets.values()) > room_for_drain(len(look.layout.on_duty))
     return is_crowded and not _always_lowers(tables.planner(), counts)
 
 
@@ -85,7 +86,7 @@ def _lower_counts(look: Look, steps: Sequence[Step]) -> Iterator[tuple[Step, dic
             usual = {artifact: min(count, step.most_instances) for artifact, count in usual.items()}
         counts = {**usual, **counts}
         if step.drain and not step.skips_drain and step.node not in off_duty:
-            room = len(set(step.running) - off_duty) - 1
+            room = room_for_drain(len(set(step.running) - off_duty))
             lower = {artifact: room for artifact, count in counts.items() if count > room > 0}
             crowded = without_room(look.witness, step.node) if step is steps[0] else lower
             if needed := {artifact: lower[artifact] for artifact in lower if artifact in crowded}:

@@ -18,7 +18,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from ....api.client import WRITE_TRIES, Answer
-from ....basics.causes import once_each
+from ....basics.causes import shared_sentences
 from ....basics.errors import AetherError
 from ....basics.names import base
 from ....basics.waiting import SOON, Polled
@@ -55,7 +55,7 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
     done = []
     failures = []
     for document in read_documents(session) if reasons else ():
-        why = " ".join(once_each(reasons[a] for a in sorted(document.slices) if a in reasons))
+        why = " ".join(dict.fromkeys(reasons[a] for a in sorted(document.slices) if a in reasons))
         if not why:
             continue
         try:
@@ -102,7 +102,8 @@ def align_blueprints(
                 differing.append(artifact)
         raises_minimum = any(numbers[a][1] > shown[a][1] for a in differing)
         if differing and (raises_minimum or not _stays_as_written(session, document)):
-            reasons.update({a: f"{a} has {numbers[a][0]} instances." for a in differing})
+            facts = {a: f"has {numbers[a][0]} instances." for a in differing}
+            reasons.update(shared_sentences(facts))
     apply_again(session, numbers, reasons)
 
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from ....basics.causes import shared_sentences
 from ....cluster.placement import Numbers, autoscaled, wanted_numbers
 from ....operations.best_effort import best_effort
 from ....operations.session import Session
@@ -19,9 +20,9 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
 
     Returns sentences about the slices that have others. Raises AetherError.
     """
-    text = "%s was autoscaled from %d to %d instances."
+    text = "was autoscaled from %d to %d instances."
     wrong = autoscaled(before, session.last, room)
-    reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
+    reasons = shared_sentences({a: text % (before[a][0], count) for a, count in wrong.items()})
     lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
     if lower_counts:
         owner = owner_of(session)

@@ -11,6 +11,7 @@ blueprint, applied again, ends all that (docs/product.md 6).
 
 from __future__ import annotations
 
+from ....basics.causes import shared_sentences
 from ....basics.names import version_of
 from ....cluster.blueprints import Document
 from ....cluster.failures import changed_by_autoscaler, not_started, started_before
@@ -32,9 +33,9 @@ def start_missing(session: Session, look: Look) -> list[str]:
     """
     wrong = _may_start(session, given_up(look)) if session.dialect.CAN_APPLY else {}
     numbers = wanted_numbers(look)
-    reasons = {a: "%s had %d of %d instances." % (a, n, numbers[a][0]) for a, n in wrong.items()}
+    facts = {a: f"had {count} of {numbers[a][0]} instances." for a, count in wrong.items()}
     with best_effort(session, "start the missing instances"):  # the caller looks at them again
-        return apply_again(session, numbers, reasons)
+        return apply_again(session, numbers, shared_sentences(facts))
     return []
 
 
@@ -46,13 +47,13 @@ def before_deletion(session: Session, document: Document) -> None:
     """
     numbers = wanted_numbers(session.last)
     scaled = changed_by_autoscaler(session.events())
-    reasons = {
-        artifact: f"{artifact} must go with its blueprint."
+    facts = {
+        artifact: "must go with its blueprint."
         for artifact, count in document.slices.items()
         if artifact in numbers and (artifact in scaled or numbers[artifact][0] != count)
     }
     with best_effort(session, "prepare the deletion"):  # its wait names a slice that stays
-        apply_again(session, numbers, reasons)
+        apply_again(session, numbers, shared_sentences(facts))
 
 
 def downgraded(session: Session) -> dict[str, str]:

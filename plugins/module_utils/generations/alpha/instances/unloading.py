@@ -88,7 +88,7 @@ def _plan(session: Session, member: str, keys: Collection[str]) -> TopicOverride
     asked = sorted({member, *session.last.reliable_ids})
     answers, unread = ask_members(session, asked, v1.shown_overrides)
     if member in unread:
-        raise AetherError("no_member_answers", unread[member])
+        raise AetherError("no_member_answers", unread[member].text)
     left = override_in(answers[member]) or TopicOverride()
     all_keys = tuple(sorted({*keys, *left.keys}))
     views = {name: without_override(shown) for name, shown in answers.items()}

@@ -194,7 +194,7 @@ def test_what_another_folder_user_or_port_leaves_behind_is_named(host):
     def said(**other):
         fixed = {"service": "aether", "keeper_service_name": USER, "state_dir": "/states"}
         given = {**host.given(user="nobody"), **fixed, **other}
-        return " ".join(relocation.left_behind(given))
+        return " ".join(sentence for _variable, sentence in relocation.left_behind(given))
 
     host.install(user="nobody")
     host.write("etc/aether/aether.env", with_lines("MINE=1\n", 'OWN="2"\n'))

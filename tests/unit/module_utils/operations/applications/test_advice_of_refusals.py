@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.option_names import naming
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
     blueprint,
@@ -24,11 +25,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     refusals_and_warnings,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
+from ansible_collections.pragmatica.aether.plugins.module_utils.run_operation import other_names
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
     note_of,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import as_list
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import option_names
 from support.clusters import routed
 from support.clusters.deploying import QUICK, members
 from support.clusters.routed import artifact
@@ -36,12 +37,6 @@ from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import run
 
 pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_deployments")]
-MODULES = {
-    application: "aether_application",
-    blueprint: "aether_blueprint",
-    deploy: "aether_deploy",
-    state: "aether_state",
-}
 EXTRA_VARIABLE = re.compile(r"\b(aether_\w+)=([\w,.]*\w)")
 CART = artifact("cart")
 
@@ -75,14 +70,14 @@ class User:
 
     def refusal(self, operation, **options):
         """Return the message as a playbook shows it."""
-        with pytest.raises(AetherError) as error:
+        variables = other_names(operation, {"names_variables": True})
+        with naming(variables), pytest.raises(AetherError) as error:
             self.run(operation, **options)
-        spec = operation.ARGUMENT_SPEC
-        return option_names.with_variables(error.value.message, MODULES[operation], spec)
+        return error.value.message
 
     def follow(self, message, operation, **options):
         """Run with each variable that the message sets. As in Ansible, the last value counts."""
-        by_variable = {v: o for o, v in option_names.variables_of(MODULES[operation]).items()}
+        by_variable = other_names(operation, {})
         advised = dict(EXTRA_VARIABLE.findall(message))
         assert advised, message
         for variable, value in advised.items():

@@ -279,7 +279,7 @@ def test_what_stays_is_said(tmp_path, monkeypatch):
     with members(tmp_path, app_errors="cart:1.1") as cluster:
         release(cluster, tmp_path, "1.0.0")
         error = failure(cluster, tmp_path, "1.1.0", auto_revert=False)
-        assert error.message.endswith("The new version stays: auto_revert is false.")
+        assert error.message.endswith("The new version stays: 'auto_revert' is false.")
         assert running(cluster) == {"org.example:cart:1.1.0": 1}
         starting = [Finding("starting", "n3 is starting.")]
         monkeypatch.setattr(deploy, "unsafe_to_write", lambda *_asked: starting)

@@ -397,7 +397,8 @@ def test_a_variable_that_cannot_be_used_does_not_end_status():
 def test_jars_in_the_previous_data_folder_are_not_said_to_be_nowhere(shop):
     shop.lose_jar()
     for name in shop.hosts:
-        shop.seen(name)["left_behind"] = [MOVED % ("data_dir", "the JARs", "/old", "/new")]
+        sentence = MOVED % ("data_dir", "the JARs", "/old", "/new")
+        shop.seen(name)["left_behind"] = [["aether_data_dir", sentence]]
     (refusal,) = shop.plan("restart")["refusals"]
     assert "n1, n2, n3: aether_data_dir changes, and the JARs stay in /old" in str(refusal)
     assert "neither" not in f"{refusal} {shop.attention()}"

@@ -110,7 +110,7 @@ def test_a_member_that_does_not_show_it_is_named_at_the_deadline(three, monkeypa
     error = refused(three, "late.metric", warning=1, critical=2, timeout=0.3)
     assert (
         error.kind == "not_shown"
-        and error.message.endswith("late.metric on n3.")
+        and error.message.endswith("late.metric is not changed in the view of n3.")
         and error.data["result"]["changed"]
     )
 

@@ -945,8 +945,8 @@ def all_have_expired(april):
     def verifying(asking, endpoint):
         if april.validates and april.cluster.nodes[endpoint.name] in expired:
             secure = replace(endpoint, url="https://node")
-            meaning = tls_trouble(secure, "certificate verify failed: it has expired", 1, False)
-            return View(endpoint.url, name=endpoint.name, trouble=Trouble("tls", meaning))
+            error = tls_trouble(secure, "certificate verify failed: it has expired", 1, False)
+            return View(endpoint.url, name=endpoint.name, trouble=error.trouble)
         return read_view(asking, endpoint)
 
     april.patches.setitem(vars(v1), "read_view", verifying)
@@ -1338,7 +1338,7 @@ def test_every_finding_is_in_the_table():
     codes = set(SYMPTOMS) - {"state_evidence_none", "would_not_survive", "lost_majority"}
     codes -= {"unconfirmed_majority"}  # status says not_in_inventory
     for path in source.rglob("*.py"):
-        makers = {"ToFix", "of_nodes", "EndpointTrouble", "Trouble"}
+        makers = {"flagged", "of_nodes", "EndpointTrouble", "Trouble"}
         makers |= {"Finding"} if path.name == "comparison.py" else set()
         for call in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             if isinstance(call, ast.Call) and getattr(call.func, "id", "") in makers:

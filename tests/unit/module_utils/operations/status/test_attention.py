@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
@@ -18,7 +19,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
-    Advised,
     attention_lines,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
@@ -44,7 +44,7 @@ def to_fix(observation, slices=(), keepers=None, workers=()):
 
 
 def advised(found):
-    return attention.with_remedies(found, "", in_standby=False)
+    return attention.with_plays(found, "", in_standby=False)
 
 
 def of_slices(observation, old_entries=()):
@@ -195,9 +195,9 @@ def test_summary_of_fifteen_members_has_a_line_for_each():
 
 def test_each_command_stands_once_below_what_it_fixes():
     found = [
-        Advised("down", "n2 is down.", "site"),
-        Advised("unauthorized", "The key is wrong.", ""),
-        Advised("down", "n3 is down.", "site"),
+        Finding("down", "n2 is down.", play="site"),
+        Finding("unauthorized", "The key is wrong.", play=""),
+        Finding("down", "n3 is down.", play="site"),
     ]
     assert attention_lines(found, "ansible-playbook -i x") == [
         "",
@@ -215,7 +215,9 @@ def test_a_long_sentence_is_wrapped_and_its_command_is_not():
     sentence = (
         "org.example:" + "a-long-name-" * 4 + "x:1.0.0 does not start. " + "It says why. " * 9
     )
-    _empty, _head, *lines, command = attention_lines([Advised("", sentence, "site")], "x" * 100)
+    _empty, _head, *lines, command = attention_lines(
+        [Finding("", sentence, play="site")], "x" * 100
+    )
     assert len(lines) == 3 and max(map(len, lines)) <= 78
     assert " ".join(lines).split() == ["-", *sentence.split()]
     assert command.endswith("x pragmatica.aether.site")

@@ -26,9 +26,9 @@ def advised_plays(running, wanted):
     seen = {**as_written("n1", ["n1:n1:8090"], running), "active": True}
     endpoint = "n1=https://n1:8080" if wanted.get("aether_tls") else "n1=http://n1:8080"
     data = {"endpoint": endpoint, "seen": seen, "wanted": wanted_node(wanted, "n1", seen)}
-    errors = [attention.ToFix("tls", "")]
+    errors = [attention.flagged("tls", "")]
     found = tls_change.with_tls_change(errors, cluster(gone("n1", "tls")), [Host.from_data(data)])
-    return [entry.play for entry in attention.with_remedies(found, "", in_standby=False)]
+    return [entry.play for entry in attention.with_plays(found, "", in_standby=False)]
 
 
 @pytest.mark.parametrize(

@@ -389,12 +389,6 @@ def test_people_read_tables_and_one_line_for_each_reason(tmp_path):
         assert len(error.data["refusals"]) == 6
 
 
-def test_a_remark_is_said_once_for_all_slices():
-    said = ["org.example:%s:1.0.0 is nowhere." % name for name in NAMES]
-    merged = "front, prices, taxes: each is nowhere."
-    assert deploy.once_each([*said, "Another one."]) == [merged, "Another one."]
-
-
 def test_many_slices_fit_into_a_terminal(tmp_path):
     names = ["ticketing-reservation-and-payment-of-many-seats-of-a-hall-%d" % n for n in (1, 2)]
     with members(tmp_path) as cluster:

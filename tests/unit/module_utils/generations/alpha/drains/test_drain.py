@@ -925,7 +925,7 @@ def test_runbook_refuses_what_it_cannot_do(tmp_path):
         with pytest.raises(AetherError) as caught:
             cluster.run(tmp_path, name="n2", **given)
         assert caught.value.kind == "cannot" and "can neither scale slices" in caught.value.message
-        advice = "Drain without make_room" if "make_room" in given else "Restart n2"
+        advice = "Drain without 'make_room'" if "make_room" in given else "Restart n2"
         assert advice in caught.value.message
     with pytest.raises(AetherError) as caught:
         cluster.run(tmp_path, name="n2")

@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placement import (
     autoscaled,
     given_up,
+    unsettled,
     unsettled_line,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import Policy
@@ -124,8 +125,14 @@ def test_a_wait_names_several_slices_in_one_line():
         return unsettled_line(cluster_of(member("n1", ["n1"], targets=targets)))
 
     assert line() == ""
-    assert line("cart") == CART + " has 0 of 1 instances active in the view of n1."
+    assert line("cart") == CART + " has 0 of 1 instances active."
     assert line("cart", "tax") == "Not as many instances are active as wanted: cart, tax."
+
+
+def test_slices_that_lack_the_same_share_a_sentence():
+    targets = {f"org.example:{name}:1.0.0": 1 for name in ("cart", "tax")}
+    look = cluster_of(member("n1", ["n1"], targets=targets))
+    assert unsettled(look) == ["cart, tax: each has 0 of 1 instances active."]
 
 
 def test_a_short_wait_for_instances_does_not_read_like_an_error(shop):

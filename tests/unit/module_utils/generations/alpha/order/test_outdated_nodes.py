@@ -32,7 +32,7 @@ def after_recovery(*returned):
 def test_status_names_only_the_outdated_nodes(returned):
     (finding,) = advice.of_members(after_recovery(*returned), ())
     assert finding.sentence.startswith(f"{', '.join(returned)}: the node runs with an old peer")
-    assert STOP in finding.sentence
+    assert finding.commands == (STOP,)
 
 
 @pytest.mark.parametrize("change", ["add", "start", "restart", "upgrade"])
@@ -40,7 +40,7 @@ def test_a_refusal_names_them_and_the_command_that_stops_them(change):
     (refusal,) = changes.plan_changes(after_recovery("n1", "n2"), Want(change)).refusals
     assert refusal.code == "outdated_node"
     assert refusal.sentence.startswith("n1, n2:")
-    assert STOP in refusal.sentence
+    assert refusal.commands == (STOP,)
 
 
 def test_add_node_takes_them_once_they_are_stopped():

@@ -12,8 +12,17 @@ from functools import cache
 from importlib import import_module
 
 import pytest
+import yaml
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import (
     CONNECTION_SPEC,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.option_names import (
+    named,
+    naming,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.run_operation import (
+    other_names,
+    run_operation,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.play_variables import (
     plays_for,
@@ -22,7 +31,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
     ROOT,
     options,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import option_names as names
+from support.clusters.fakes import parameters
 
 pytestmark = pytest.mark.lengthy
 
@@ -34,6 +43,8 @@ OF_THE_PLAY = {
     *("hold", "state"),
     *("critical", "warning"),  # keys in aether_thresholds
 }
+OPTION_OF_REFUSAL = re.compile(r"\w+: (true|\[\S+\])")  # it is named when it is printed
+PASSED = re.compile(r"lookup\('pragmatica.aether._variable', '(\w+)'[,)]")
 
 
 @cache
@@ -46,6 +57,8 @@ def messages_in(path):
     """Every text with a blank that is no comment."""
     nodes = list(ast.walk(tree_of(path)))
     comments = {id(node.value) for node in nodes if isinstance(node, ast.Expr)}
+    naming_calls = [n for n in nodes if isinstance(n, ast.Call) and ast.unparse(n.func) == "named"]
+    comments |= {id(call.args[0]) for call in naming_calls}
     texts = [n.value for n in nodes if isinstance(n, ast.Constant) and id(n) not in comments]
     sentences = [text for text in texts if isinstance(text, str) and re.match("[^#].* ", text)]
     return [re.sub(r"%\(\w+\)", "%", text) for text in sentences if "\n" not in text]
@@ -82,13 +95,13 @@ OPERATIONS = sorted(module for module in MODULES if hasattr(operation_of(module)
 
 
 @pytest.mark.parametrize("module", OPERATIONS)
-def test_in_a_play_each_option_of_a_message_becomes_a_variable(module):
+def test_no_message_of_a_play_has_the_name_of_an_option_written_out(module):
     spec = spec_of(module)
-    variables, left = names.variables_of(module), set()
-    assert set(variables.values()) <= set(options())
+    left = set()
     for text in (text for path in files_of(module) for text in messages_in(path)):
-        shown = names.with_variables(text.replace("%s", "x"), module, spec)
-        shown = shown.replace("aether_app_access: api_key", "a value")
+        if OPTION_OF_REFUSAL.fullmatch(text):
+            continue
+        shown = re.sub(r"{\w+}|%s|aether_app_access(:| .*to) api_key", "x", text)
         for option in set(spec) - OF_THE_PLAY:
             ways = (
                 r"'{0}'|(?<![\w.-]){0}(: (true|false|\[)|=)|\b([Oo]ption|[Ss]et|[Uu]se) {0}[.:,]\B"
@@ -119,53 +132,64 @@ def test_every_variable_that_a_message_sets_exists():
     assert len(named) > 30 and named - set(options()) == set()
 
 
-def read_in(path, module, text):
-    return names.for_reader({"msg": text}, module, spec_of(module), str(path))["msg"]
+def tasks_with(key, part):
+    """Yield the arguments of a module, at any depth of a YAML document."""
+    if isinstance(part, dict):
+        if key in part:
+            yield part[key] or {}
+        part = list(part.values())
+    for inner in part if isinstance(part, list) else ():
+        yield from tasks_with(key, inner)
+
+
+@cache
+def settings_named_in(path):
+    calls = [node for node in ast.walk(tree_of(path)) if isinstance(node, ast.Call)]
+    given = [call.args[0] for call in calls if ast.unparse(call.func) == "named"]
+    texts = [one.value for one in given if isinstance(one, ast.Constant)]
+    texts += filter(OPTION_OF_REFUSAL.fullmatch, messages_in(path))
+    return {re.match(r"\w+", text)[0] for text in texts}
+
+
+@pytest.mark.parametrize("module", OPERATIONS)
+def test_a_message_names_the_variable_that_the_plays_pass(module):
+    key = f"pragmatica.aether.{module}"
+    texts = [path.read_text(encoding="utf-8") for path in TASK_FILES]
+    documents = [yaml.safe_load(text) for text in texts if f"{key}:" in text]
+    in_messages = set().union(*map(settings_named_in, files_of(module)))
+    variables = other_names(operation_of(module), {"names_variables": True})
+    for arguments in tasks_with(key, documents):
+        for option, value in arguments.items():
+            passed = PASSED.search(str(value))
+            if passed and {option, passed[1]} & in_messages:
+                assert variables[option] == passed[1]
 
 
 @pytest.mark.parametrize(
-    ("text", "shown"),
+    ("module", "setting", "in_play", "in_task"),
     [
-        ("Give check_path to ask it.", "Give aether_check_path to ask it."),
-        ("No room. (allow_starting: true) [starting]", "No room. (-e aether_allow_starting=true)"),
-        ("Set 'api_key' or AETHER_API_KEY.", "Set aether_api_key or AETHER_API_KEY."),
-        ("Option 'cluster_secret' needs it.", "aether_cluster_secret needs it."),
-        ("/a/check_path has tls.cluster_secret, aether_app_access: api_key [api_key]", ""),
+        ("aether_deploy", "check_path", "aether_check_path", "'check_path'"),
+        ("aether_deploy", "aether_jars", "aether_jars", "'jars'"),
+        ("aether_deploy", "prune: true", "-e aether_prune=true", "prune: true"),
+        ("aether_drain", "allow: [no_room]", "-e aether_drain_allow=no_room", "allow: [no_room]"),
+        ("aether_state", "aether_state_allow=counts", "aether_state_allow=counts", "allow: counts"),
+        ("aether_info", "aether_api_key", "aether_api_key", "'api_key'"),
+        ("aether_info", "aether_heap", "aether_heap", "aether_heap"),
     ],
 )
-def test_a_play_names_the_variable_and_a_task_of_the_user_the_option(tmp_path, text, shown):
-    in_play = read_in(ROOT / "playbooks", "aether_deploy", text)
-    assert in_play.startswith(shown or text)
-    assert read_in(tmp_path, "aether_deploy", text) == text
+def test_a_play_names_the_variable_and_a_task_of_the_user_the_option(
+    module, setting, in_play, in_task
+):
+    for is_play, shown in ((True, in_play), (False, in_task)):
+        with naming(other_names(operation_of(module), {"names_variables": is_play})):
+            assert named(setting) == shown
 
 
 @pytest.mark.parametrize(
-    ("module", "text", "shown"),
-    [
-        ("aether_state", "Set aether_state_overwrite=true.", "Set overwrite: true."),
-        ("aether_state", "Lost. (aether_state_allow=counts)", "Lost. (allow: counts)"),
-        ("aether_deploy", "Name its folder in aether_jars.", "Name its folder in 'jars'."),
-        ("_aether_plan_info", "Name it: -e aether_remove=ID.", "Name it: remove: ID."),
-        ("_aether_plan_info", "Run remove_node -e aether_remove=n4 -e aether_purge=true.", ""),
-        ("_aether_plan_info", "Raise aether_heap.", ""),
-    ],
+    ("is_play", "name"), [(True, "aether_check_path"), (False, "'check_path'")]
 )
-def test_a_task_of_the_user_gets_no_variable_that_only_a_play_reads(tmp_path, module, text, shown):
-    assert read_in(tmp_path, module, text) == (shown or text)
-
-
-def test_tables_and_plans_of_a_play_name_variables_too():
-    def result(name):
-        text = "Set %s." % name
-        plan = {"summary": [text], "refusals": [{"code": "ca_path", "sentence": text}]}
-        return {"table": [text], "plan": plan}
-
-    spec, place = spec_of("aether_info"), str(ROOT / "playbooks")
-    shown = names.for_reader(result("'ca_path'"), "aether_info", spec, place)
-    assert shown == result("aether_ca_path")
-
-
-def test_a_refused_key_names_the_variable_except_in_a_task_of_the_user(tmp_path):
-    advice = "Set aether_api_key or AETHER_API_KEY."
-    assert read_in(ROOT / "playbooks", "aether_info", advice) == advice
-    assert read_in(tmp_path, "aether_info", advice) == "Set 'api_key' or AETHER_API_KEY."
+def test_a_value_that_looks_like_an_option_is_quoted_as_it_is(is_play, name):
+    info = operation_of("aether_info")
+    given = {"endpoints": ["n1=http://127.0.0.1:1"], "check_path": "api_key"}
+    result = run_operation(info, {**parameters(info, **given), "names_variables": is_play})
+    assert result["msg"].startswith(f"{name} is 'api_key'.")
