@@ -46,17 +46,14 @@ options:
     description: The oldest major version of Java that the node can run on.
     type: int
     default: 25
-    version_added: 0.5.0
   keeper:
     description: Whether the host gets a keeper, whose files must be written, too.
     type: bool
     default: true
-    version_added: 0.5.0
   keeper_service_name:
     description: Name of the keeper's systemd service.
     type: str
     default: aether-keeper
-    version_added: 0.5.0
   state_dir:
     description: Where saved states of the cluster are.
     type: path
@@ -77,7 +74,6 @@ options:
     description: The file with the cluster's lock.
     type: path
     default: /run/aether.lock
-    version_added: 0.9.0
   wanted_release:
     description: Name of the Aether build that is going to be used.
     type: str
@@ -92,4 +88,16 @@ options:
     type: list
     elements: path
     default: []
+"""
+
+    PORTS = r"""
+options:
+  cluster_port:
+    description: UDP port of the cluster. Gossip takes this port + 100.
+    type: int
+    default: 8090
+  management_port:
+    description: TCP port of the management API.
+    type: int
+    default: 8080
 """

@@ -4,12 +4,6 @@
 DOCUMENTATION:
   name: _alert_rules
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.4.0
   short_description: Private - make the alert rules for Prometheus
   description:
     - For the role P(pragmatica.aether.aether_monitoring#role).
-  options:
-    _input:
-      description: The options of the role, with their full names.
-      type: dict
-      required: true

@@ -4,12 +4,6 @@
 DOCUMENTATION:
   name: _installed_collection
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.2.0
   short_description: Private - whether the controller has a collection
   description:
     - Without it, Ansible would only say that it does not know a module.
-  options:
-    _input:
-      description: The name of the collection.
-      type: str
-      required: true

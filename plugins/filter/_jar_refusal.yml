@@ -4,13 +4,7 @@
 DOCUMENTATION:
   name: _jar_refusal
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.5.0
   short_description: Private - why the collection cannot operate the Aether version of a JAR
   description:
     - Reads which Aether version a JAR on the controller is. A file that is missing, or shows no version, is not refused.
     - A JAR of the node without C(Main-Class) is refused, because it cannot start.
-  options:
-    _input:
-      description: Path of the JAR on the controller.
-      type: path
-      required: true

@@ -4,18 +4,6 @@
 DOCUMENTATION:
   name: _lacks_folders
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.5.0
   short_description: Private - whether a host lacks a folder, or has it with another owner or mode
-  positional: folders
   description:
     - If it does not, no task has to visit the host for its folders.
-  options:
-    _input:
-      description: The result C(paths) of M(pragmatica.aether._aether_host_info).
-      type: dict
-      required: true
-    folders:
-      description: Each with C(path), C(owner), C(group), and C(mode) in four digits.
-      type: list
-      elements: dict
-      required: true

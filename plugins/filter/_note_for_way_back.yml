@@ -4,22 +4,6 @@
 DOCUMENTATION:
   name: _note_for_way_back
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.5.0
   short_description: Private - what a host keeps, so that a full restart can be undone
   description:
     - Names the files that the host's step of the newest plan writes, and describes the node that runs there now.
-  positional: host, endpoints
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    host:
-      description: The inventory name of the host.
-      type: str
-      required: true
-    endpoints:
-      description: Where the members answer now, each as C(ID=URL).
-      type: list
-      elements: str
-      required: true

@@ -4,21 +4,6 @@
 DOCUMENTATION:
   name: _pauses
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.3.0
   short_description: Private - whether aether_pause comes before the step of a host
   description:
     - False for the first step, and while a cluster forms.
-  positional: host, play
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    host:
-      description: The inventory name of the host whose step is next.
-      type: str
-      required: true
-    play:
-      description: The number of the host's step, from 1.
-      type: int
-      default: 1

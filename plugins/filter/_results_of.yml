@@ -4,21 +4,6 @@
 DOCUMENTATION:
   name: _results_of
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.3.0
   short_description: Private - what earlier plays of this run have found out about a host
   description:
     - For roles that come after C(aether_plan) and C(aether_lock). Without these, everything is empty.
-  positional: host, play
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    host:
-      description: The inventory name of the host.
-      type: str
-      required: true
-    play:
-      description: The number of the host's step, from 1.
-      type: int
-      default: 1

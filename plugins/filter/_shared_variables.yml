@@ -4,23 +4,7 @@
 DOCUMENTATION:
   name: _shared_variables
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.7.0
   short_description: Private - the variables that a host has lost by leaving the cluster's group
   description:
     - Those that have one value on all hosts of the cluster, including the settings of the connection.
       Facts and addresses are left out.
-  positional: hosts, old_host
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    hosts:
-      description: The hosts of the cluster.
-      type: list
-      elements: str
-      required: true
-    old_host:
-      description: The host that has left.
-      type: str
-      required: true

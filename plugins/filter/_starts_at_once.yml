@@ -4,12 +4,6 @@
 DOCUMENTATION:
   name: _starts_at_once
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.5.0
   short_description: Private - how many nodes start at the same time when the newest plan forms a cluster
   description:
     - All of them from 1.0.0-rc4 on. Nodes of earlier Aether versions find each other only one after the other.
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true

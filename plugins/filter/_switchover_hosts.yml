@@ -5,22 +5,7 @@
 DOCUMENTATION:
   name: _switchover_hosts
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.7.0
   short_description: Private - the hosts that run a stage now
   description:
     - A stage has no hosts if the plan lacks it, or if an earlier one has failed.
     - The stages that return the traffic have hosts only after a failure.
-  positional: target, stage
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    target:
-      description: The inventory group of the target.
-      type: str
-      required: true
-    stage:
-      description: The name of the stage.
-      type: str
-      required: true

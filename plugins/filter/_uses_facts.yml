@@ -4,21 +4,6 @@
 DOCUMENTATION:
   name: _uses_facts
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.2.0
   short_description: Private - whether variables of a host use its facts
   description:
     - The playbook C(check_inventory.yml) uses it to gather facts only where the inventory needs them, also if a cache has them.
-  positional: hostvars, change
-  options:
-    _input:
-      description: The inventory name of the host.
-      type: str
-      required: true
-    hostvars:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    change:
-      description: Whether all variables of the node are needed, or only those that lead to the members.
-      type: bool
-      required: true

@@ -4,19 +4,7 @@
 DOCUMENTATION:
   name: _way_back
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
-  version_added: 0.5.0
   short_description: Private - plan the rollback after a full restart has failed
   description:
     - Reads what the hosts have noted before the first stop, from C(aether__former) of each.
     - Hosts with C(aether__back_failure) have failed during the rollback, and get no step.
-  positional: hosts
-  options:
-    _input:
-      description: The variable C(hostvars).
-      type: dict
-      required: true
-    hosts:
-      description: The hosts that can be reached.
-      type: list
-      elements: str
-      required: true

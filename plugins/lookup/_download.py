@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _download
 short_description: Private - a URL apart from its credentials
-version_added: 0.9.0
 description:
   - Gives what C(ansible.builtin.get_url) needs, or explains its error without any secret of the
     URL. Any version may change this.

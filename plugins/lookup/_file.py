@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _file
 short_description: Private - the absolute path of a file on the controller
-version_added: 0.9.0
 description:
   - Looks in the working directory, and then beside the user's role or playbook and in its C(files).
     Any version may change this.

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _gate
 short_description: Private - a named safety condition of the roles and playbooks
-version_added: 0.12.0
 description:
   - Evaluates the condition with the variables of the task. Any version may change this.
   - An unknown name is an error, and so is a missing result that the condition needs.

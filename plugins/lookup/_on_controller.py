@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _on_controller
 short_description: Private - whether the current task is delegated to the controller
-version_added: 0.7.0
 description:
   - Role C(aether_hooks) decides about C(become) with it. Any version may change it.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _variable
 short_description: Private - a variable of the collection as the option of a module
-version_added: 0.8.0
 description:
   - Gives the value in the variable's type. If it is unset or empty, the option is left out. Any
     version may change this.

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_adopt
 short_description: Private - prepare a host whose node was installed by hand
-version_added: 0.5.0
 description:
   - Keeps a copy of the node's unit and configuration in C(/var/backups/SERVICE-before-adopt).
   - Copies the JAR that runs to the builds in O(install_dir), and every JAR of the node's Maven
@@ -16,13 +15,6 @@ description:
   - A node without a unit gets one with its present command, which is not started.
   - The node runs on as it is. The playbook C(adopt) restarts it afterwards.
   - Does nothing on a host that is adopted, or on which no node runs. Run it as root.
-attributes:
-  check_mode:
-    support: full
-    description: Returns what would be written, and changes nothing.
-  diff_mode:
-    support: none
-    description: The files may have secrets.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

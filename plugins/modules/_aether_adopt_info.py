@@ -8,14 +8,12 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_adopt_info
 short_description: Private - read a node that was installed by hand
-version_added: 0.5.0
 description:
   - Finds the node's process on the host, and reads its command, environment, unit and
     configuration. Changes nothing. Run it as root.
   - The result has the node's secrets. Give the task C(no_log=true).
   - M(pragmatica.aether._aether_adopt_check) compares the result with the inventory.
 extends_documentation_fragment:
-  - pragmatica.aether.read_only
   - pragmatica.aether.installed_node
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_balancer
 short_description: Private - take a member out of its load balancers, or put it back
-version_added: 0.7.0
 description:
-  - Role C(aether_roll) runs it on the member's host. Any version may change it.
+  - Role C(aether_roll) runs it on the member's host.
 options:
   name:
     description: The member.
@@ -43,10 +42,6 @@ options:
     type: list
     elements: dict
     default: []
-attributes:
-  diff_mode:
-    support: none
-    description: It changes only the maintenance mark and the notes.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

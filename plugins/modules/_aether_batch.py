@@ -8,10 +8,9 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_batch
 short_description: Private - check a play that uses the roles, and say what its batch has to do
-version_added: 0.9.0
 description:
   - Returns the fields of C(Batch) in C(plugin_utils/run/batch.py), for the roles C(aether_plan)
-    and C(aether_roll). It runs on the controller. Any version may change it.
+    and C(aether_roll). It runs on the controller.
 options:
   check:
     description: What has just become known.
@@ -22,16 +21,7 @@ options:
     description: Whether role C(aether_roll) asks.
     type: bool
     default: false
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = "\n# Private.\n"
-
-RETURN = r"""
-is_last:
-  description: Whether the play ends with this host.
-  returned: success
-  type: bool
-"""

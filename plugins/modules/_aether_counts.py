@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_counts
 short_description: Private - let the instance counts follow a change of members
-version_added: 0.10.0
 description:
-  - Roles C(aether_plan), C(aether_roll) and C(aether_verify) run it. Any version may change it.
+  - Roles C(aether_plan), C(aether_roll) and C(aether_verify) run it.
 options:
   slice_instances:
     description: The value of C(aether_slice_instances).
@@ -40,10 +39,6 @@ options:
       - V(0) makes no such room.
     type: int
     default: 0
-attributes:
-  diff_mode:
-    support: full
-    description: Shows the count of each slice.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

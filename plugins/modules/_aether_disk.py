@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_disk
 short_description: Private - read and write JARs, notes and saved states on a member's host
-version_added: 0.6.0
 description:
-  - The other modules of the collection run it on the members' hosts. Any version may change it.
+  - The other modules of the collection run it on the members' hosts.
 options:
   disk:
     description: The node's folders, user and service.
@@ -28,9 +27,6 @@ attributes:
   check_mode:
     support: none
     description: In check mode, its callers only send requests that read.
-  diff_mode:
-    support: none
-    description: Its callers report what has changed.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_edited_files
 short_description: Private - keep a copy of managed files that were edited on the host
-version_added: 0.8.0
 description:
-  - Part of the role C(aether_monitoring). Any version may change it.
+  - Part of the role C(aether_monitoring).
   - Call it before the files are written. It does not write them.
 options:
   record:
@@ -35,13 +34,6 @@ options:
     type: list
     elements: dict
     default: []
-attributes:
-  check_mode:
-    support: full
-    description: Names the files, and copies nothing.
-  diff_mode:
-    support: none
-    description: The tasks that write the files show the differences.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_filter
 short_description: Private - read or change the packet filter of one host
-version_added: 0.15.0
 description:
-  - The private module C(_aether_firewall) runs it on the hosts. Any version may change it.
+  - The private module C(_aether_firewall) runs it on the hosts.
 options:
   service:
     description: The service of the node.
@@ -33,9 +32,6 @@ attributes:
   check_mode:
     support: none
     description: In check mode, its caller visits no host.
-  diff_mode:
-    support: none
-    description: Its caller reports what has changed.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

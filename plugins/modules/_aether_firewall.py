@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_firewall
 short_description: Private - bring the packet filters of all hosts to what the inventory says
-version_added: 0.15.0
 description:
-  - Several roles run it once for the cluster. Any version may change it.
+  - Several roles run it once for the cluster.
   - It visits no host whose filter this run has found in order.
 options:
   phase:
@@ -37,10 +36,6 @@ options:
     description: Set by the action plugin. Seconds for which they must do so.
     type: float
     default: 0.0
-attributes:
-  diff_mode:
-    support: none
-    description: The plan says what changes.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

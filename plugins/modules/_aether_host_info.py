@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_host_info
 short_description: Private - gather facts about Aether on a host
-version_added: 0.1.0
 description:
   - Returns Java, user, directories, versions, service, peer list, the running process, and the load
     of the host. Changes nothing, and needs no library.
@@ -23,7 +22,6 @@ options:
     type: bool
     default: false
 extends_documentation_fragment:
-  - pragmatica.aether.read_only
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs
   - pragmatica.aether.installed_node.inspection

@@ -8,10 +8,9 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_inspect
 short_description: Private - take the cluster's lock on a host, and inspect the host
-version_added: 0.6.0
 description:
   - Does the work of M(pragmatica.aether._aether_lock) and M(pragmatica.aether._aether_host_info) in
-    one visit, and returns what the latter does. Any version may change it.
+    one visit, and returns what the latter does.
 options:
   lock:
     description: As the options of M(pragmatica.aether._aether_lock). Without it, no lock is taken.
@@ -24,13 +23,6 @@ options:
       leaving: {description: Members that the run stops., type: list, elements: str, default: []}
       run: {description: Set by the action plugin., type: str, default: ""}
       owner: {description: Set by the action plugin., type: str, default: ""}
-attributes:
-  check_mode:
-    support: full
-    description: Takes no lock.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_inventory_check
 short_description: Private - refuse an inventory or a command that is wrong
-version_added: 0.2.0
 description:
   - The first task of every playbook of this collection. It runs on the controller, and changes
     nothing.
@@ -33,33 +32,7 @@ options:
     description: Whether to check the command alone, for a playbook that needs no usable inventory.
     type: bool
     default: false
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = "\n# Private.\n"
-
-RETURN = r"""
-role_folders:
-  description: Where the playbooks look for the roles of your hooks, besides C(roles_path).
-  returned: when the inventory was checked
-  type: list
-  elements: str
-msg:
-  description: Why the playbook is refused, all reasons at once.
-  returned: on failure
-  type: str
-translated:
-  description: >-
-    Variables whose value is derived or corrected, each with its C(host), C(name) and C(value).
-    C(aether_api_keys) that are written as one text come without C(value).
-  returned: always
-  type: list
-  elements: dict
-report:
-  description: Where reports of changes belong (C(folder)), and the name of the C(cluster).
-  returned: if C(aether_report_dir) is set
-  type: dict
-  sample: {folder: /srv/reports, cluster: shop}
-"""

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_lock
 short_description: Private - take, renew or release the cluster's lock on one host
-version_added: 0.1.0
 description:
   - A file on the host says which run of which controller changes the cluster, what it does, since
     when, and when the lock expires.
@@ -73,13 +72,6 @@ options:
     description: Set by the action plugin.
     type: str
     default: ""
-attributes:
-  check_mode:
-    support: full
-    description: Returns whether the lock is free, and does not take it.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,31 +8,15 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_node_files
 short_description: Private - write the files with which a node starts next
-version_added: 0.9.0
 description:
-  - Role C(aether_service) runs it after it has looked at the host. Any version may change it.
+  - Role C(aether_service) runs it after it has looked at the host.
 options:
   state:
     description: V(checked) only fails if the node could not start with these files.
     type: str
     choices: [checked, written]
     required: true
-attributes:
-  check_mode:
-    support: full
-    description: Returns which files differ, and changes nothing.
-  diff_mode:
-    support: full
-    description: Shows the differences of files without secrets.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = "\n# Private.\n"
-
-RETURN = r"""
-changed_files:
-  description: Paths that were written.
-  returned: with O(state=written)
-  type: list
-  elements: str
-"""

@@ -7,9 +7,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_notes
 short_description: Private - write or remove notes of a step on a host
-version_added: 0.8.0
 description:
-  - Role C(aether_roll) runs it. Everybody may read the files. Any version may change it.
+  - Role C(aether_roll) runs it. Everybody may read the files.
 options:
   notes:
     description: The files, in the order in which they are written.
@@ -19,8 +18,6 @@ options:
     suboptions:
       path: {description: The file., type: path, required: true}
       text: {description: "Its line. Without one, the file is removed.", type: str}
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_packages
 short_description: Private - check for, download or install the updates of a host
-version_added: 0.7.0
 description:
-  - The role C(aether_reboot) uses it. Any version may change it.
+  - The role C(aether_reboot) uses it.
 options:
   manager:
     description: The host's package manager.
@@ -30,13 +29,6 @@ options:
     description: The option C(--releasever) of dnf.
     type: str
     default: ""
-attributes:
-  check_mode:
-    support: full
-    description: Fetches the package lists into a temporary folder.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

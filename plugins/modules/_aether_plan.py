@@ -7,24 +7,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_plan
 short_description: Private - say what role aether_plan does on a host
-version_added: 0.8.0
 description:
-  - Role C(aether_plan) reads the result. It runs on the controller. Any version may change it.
+  - Role C(aether_plan) reads the result. It runs on the controller.
 options:
   reaches_old_host:
     description: Whether a later play of this run has the host of C(aether_old_host).
     type: bool
     default: false
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = "\n# Private.\n"
-
-RETURN = r"""
-host_plan:
-  description: The fields of C(HostPlan) in C(plugin_utils/run/host_plan.py).
-  returned: success
-  type: dict
-"""

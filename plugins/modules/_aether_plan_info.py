@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_plan_info
 short_description: Private - plan a change of members in a safe order
-version_added: 0.1.0
 description:
   - Finds an order of restarts, joins and stops in which every running member keeps its quorum, a network failure cannot split the cluster
     for good, and new nodes get in sync at their first start. If there is none, it plans a size in between, or refuses.
@@ -121,18 +120,14 @@ options:
     type: bool
     default: false
   slice_instances:
-    description:
-      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
-        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
-      - The plan names the counts that change, and refuses those that Aether cannot run.
+    description: The value of C(aether_slice_instances).
     type: raw
   allow_overload:
     description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
     type: bool
     default: false
   repeated_replacements:
-    description: Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the
-      playbook C(rehearse) answers C(second_replacement) with yes for your JAR.
+    description: The value of C(aether_repeated_replacements).
     type: bool
     default: false
   profile:

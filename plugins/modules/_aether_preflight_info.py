@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_preflight_info
 short_description: Private - gather the facts of a host
-version_added: 0.1.0
 description:
   - Returns cores, memory, disks, Java, clock, the ports that the node needs and the processes that
     use them, and the node that is already on the host.
@@ -29,15 +28,6 @@ options:
     description: The API of the nodes. With V(runbook), hosts get no keeper.
     type: str
     default: auto
-  cluster_port:
-    description: Port of the cluster. Gossip takes this port + 100. Invalid ports are ignored here,
-      and reported by M(pragmatica.aether.aether_preflight).
-    type: int
-    default: 8090
-  management_port:
-    description: Port of the management API.
-    type: int
-    default: 8080
   app_http_port:
     description: Port of the application's HTTP.
     type: int
@@ -58,9 +48,9 @@ options:
     type: int
     default: 1
 extends_documentation_fragment:
-  - pragmatica.aether.read_only
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs
+  - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,18 +8,13 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_public_start
 short_description: Private - check that a node with public access opens no protected route
-version_added: 0.15.0
 description:
-  - Role C(aether_service) runs it. Any version may change it.
+  - Role C(aether_service) runs it.
 options:
   node:
     description: The node that is to start with C(aether_app_access) set to V(public).
     type: str
     required: true
-attributes:
-  diff_mode:
-    support: none
-    description: It changes nothing.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.open_routes

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_reach_info
 short_description: Private - test which ports of other hosts a host can reach
-version_added: 0.1.0
 description:
   - It tests all ports in O(targets) at the same time.
   - M(pragmatica.aether.aether_preflight) turns the results into findings.
@@ -59,8 +58,6 @@ options:
         type: str
         choices: [listener, connect, quic]
         required: true
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

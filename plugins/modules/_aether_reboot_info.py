@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_reboot_info
 short_description: Private - find out whether a host needs a reboot, and runs the controller
-version_added: 0.7.0
 description:
-  - The role C(aether_reboot) uses it. Any version may change it.
+  - The role C(aether_reboot) uses it.
 options:
   manager:
     description: The host's package manager. Without it, the system is not asked.
@@ -20,8 +19,6 @@ options:
     description: Set by the action plugin.
     type: str
     default: ""
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_rehearsal
 short_description: Private - try a JAR with three nodes on one host
-version_added: 0.5.0
 description:
   - Starts three nodes of a JAR on the host, and does with them what the playbooks do with a
     cluster.
@@ -44,9 +43,6 @@ attributes:
   check_mode:
     support: none
     description: Is skipped, because it starts nodes and writes a file.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,18 +8,13 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_saved
 short_description: Private - warn if no keeper saves a change
-version_added: 0.15.0
 description:
-  - Playbooks that change the cluster's state run it at their end. Any version may change it.
+  - Playbooks that change the cluster's state run it at their end.
 options:
   keeper_port:
     description: The port of the keepers.
     type: int
     required: true
-attributes:
-  diff_mode:
-    support: none
-    description: Changes nothing.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

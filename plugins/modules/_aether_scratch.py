@@ -7,7 +7,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_scratch
 short_description: Private - start isolated nodes, to see whether they start
-version_added: 0.5.0
 description:
   - Starts scratch nodes on the host, waits until each answers or has ended, and removes them.
   - They have a network of their own with nothing but loopback, so every port is free, and they
@@ -121,9 +120,6 @@ attributes:
   check_mode:
     support: none
     description: Is skipped, because the host may not have the JAR yet.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

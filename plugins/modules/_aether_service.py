@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_service
 short_description: Private - write a node's files, and change its service
-version_added: 0.2.0
 description:
   - Writes the files that differ, moves the link C(current) to the wanted version, reloads systemd
     if a unit has changed, and
@@ -234,14 +233,6 @@ options:
     description: Whether to report how the service has started.
     type: bool
     default: true
-  cluster_port:
-    description: UDP port of the cluster. Gossip takes this port + 100.
-    type: int
-    default: 8090
-  management_port:
-    description: TCP port of the management API.
-    type: int
-    default: 8080
   timeout:
     description: Seconds to wait for an answer on the management port, at most. V(0) does not wait.
     type: float
@@ -252,13 +243,8 @@ options:
       - A node that cannot open its cluster port may answer for a moment before it ends.
     type: float
     default: 0.5
-attributes:
-  check_mode:
-    support: full
-    description: Returns which files differ, and changes nothing.
-  diff_mode:
-    support: full
-    description: Shows the differences of files without secrets.
+extends_documentation_fragment:
+  - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_side
 short_description: Private - ask or prepare one cluster of a switchover
-version_added: 0.7.0
 description:
-  - Part of the playbook C(switchover). Any version may change it.
+  - Part of the playbook C(switchover).
 options:
   check:
     description:
@@ -32,10 +31,6 @@ options:
     description: Good checks after which a balancer that reports no state uses a member.
     type: int
     default: 5
-attributes:
-  diff_mode:
-    support: none
-    description: Shows no difference.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.open_routes

@@ -8,15 +8,10 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_slice_jars
 short_description: Private - copy JARs of slices to the hosts that lack them
-version_added: 0.5.0
 description:
   - Takes each JAR from another host, or from the cluster's own repository. Restarts nothing.
   - Fails if the JAR of a slice that runs is nowhere, unless the members have a remote repository.
   - The task must reach the hosts, so it takes no O(endpoints), C(delegate_to) or C(async).
-attributes:
-  diff_mode:
-    support: none
-    description: C(actions) has each copy.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

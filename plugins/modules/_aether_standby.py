@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_standby
 short_description: Private - read or change what a switchover has noted on a host
-version_added: 0.7.0
 description:
-  - Part of the playbook C(switchover). Any version may change it.
+  - Part of the playbook C(switchover).
   - Without O(note) and O(proof), it only inspects the host.
 options:
   note:
@@ -24,20 +23,12 @@ options:
     type: bool
     default: false
   cluster_name: {description: The name of the saved states., type: str, default: aether}
-  cluster_port: {description: The port for other members., type: int, default: 8090}
-  management_port: {description: The port of the API., type: int, default: 8080}
   app_http_port: {description: The port of applications., type: int, default: 8070}
   keeper_port: {description: The port of the keeper., type: int, default: 9186}
-attributes:
-  check_mode:
-    support: full
-    description: Only inspects the host.
-  diff_mode:
-    support: none
-    description: The plan of the playbook shows the changes.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs
+  - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_state_info
 short_description: Private - compare the members' states, and a saved one
-version_added: 0.2.0
 description:
   - Asks every member, also without a majority. If members disagree, the largest group that agrees counts. Members that show no state do not count.
   - Changes nothing, neither in the cluster nor on disk. M(pragmatica.aether.aether_state) saves and restores the state.

@@ -8,9 +8,8 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_step
 short_description: Private - build a host's step from the plan and the inventory
-version_added: 0.7.0
 description:
-  - Role C(aether_roll) reads the result. It runs on the controller. Any version may change it.
+  - Role C(aether_roll) reads the result. It runs on the controller.
 options:
   restart:
     description: Build a restart that changes no file, and needs no plan.
@@ -20,16 +19,7 @@ options:
     description: Build what an earlier run has left of the host's step, not a step of the plan.
     type: bool
     default: false
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = "\n# Private.\n"
-
-RETURN = r"""
-step:
-  description: The fields of C(MemberStep) in C(module_utils/cluster/member_step.py), or none.
-  returned: success
-  type: dict
-"""

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_support_bundle
 short_description: Private - write the bundle, without secrets
-version_added: 0.2.0
 description:
   - Asks every member for its own view, and writes an archive with these views and what M(pragmatica.aether._aether_support_info) has collected on the hosts.
     Its file C(README.md) begins with what looks wrong.

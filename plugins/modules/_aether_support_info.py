@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_support_info
 short_description: Private - collect logs and facts of a node's host
-version_added: 0.2.0
 description:
   - Returns journal, unit, configuration, disks and clock of the host, without secrets.
     M(pragmatica.aether._aether_support_bundle) puts them into one file.
@@ -40,14 +39,6 @@ options:
     description: The node's working directory.
     type: path
     default: /var/lib/aether
-  cluster_port:
-    description: The node's cluster port.
-    type: int
-    default: 8090
-  management_port:
-    description: The node's management port.
-    type: int
-    default: 8080
   lock_path:
     description: The file of the cluster's lock.
     type: path
@@ -56,13 +47,8 @@ options:
     description: How many of the journal's last lines are collected.
     type: int
     default: 2000
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing, and collects no thread dump.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

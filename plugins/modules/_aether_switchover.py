@@ -8,31 +8,15 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_switchover
 short_description: Private - check, plan or sum up a switchover
-version_added: 0.7.0
 description:
-  - Part of the playbook C(switchover). It runs on the controller. Any version may change it.
+  - Part of the playbook C(switchover). It runs on the controller.
 options:
   step:
     description: Check the two groups, make the plan, or tell how the run has ended.
     type: str
     choices: [groups, plan, outcome]
     required: true
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Changes nothing.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = "\n# Private.\n"
-
-RETURN = r"""
-summary:
-  description: The plan, as lines.
-  returned: with O(step=plan)
-  type: list
-  elements: str
-"""

@@ -8,7 +8,6 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_uninstall
 short_description: Private - remove a host's node, keeper and exporter
-version_added: 0.5.0
 description:
   - Stops these services, and removes their units, files and users. It asks no other member, and
     does not check to which cluster they belong. The playbook C(uninstall) does that first.
@@ -76,13 +75,6 @@ options:
     description: The systemd service of Prometheus.
     type: str
     default: prometheus
-attributes:
-  check_mode:
-    support: full
-    description: Returns what would be removed, and changes nothing.
-  diff_mode:
-    support: none
-    description: The files may have secrets.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -72,11 +72,10 @@ msg:
   returned: always
   type: str
 endpoints:
-  description: The management endpoints that were used, each V(ID=URL).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: str
-  sample: [n1=http://10.0.0.1:8080]
 api:
   description: The dialect that the members speak.
   returned: when a member was asked
@@ -90,21 +89,14 @@ quorum:
   returned: when the members were asked
   type: dict
 actions:
-  description: The writes that were sent, or in check mode would be, each with C(method), C(path), C(node), C(why) and C(sent).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: dict
-  sample:
-    - method: PUT
-      path: /repository/org/example/my-slice/1.0.0/my-slice-1.0.0.jar
-      node: n1
-      why: org.example:my-slice:1.0.0 is not in the repository
-      sent: true
 waited:
-  description: How long the task waited in C(seconds), and how often it asked (C(polls)).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample: {seconds: 3.2, polls: 6}
 failure:
   description: For branching on a failure, C(kind), which is C(bad_input), C(refused), C(write_failed), C(not_stored), C(jar_disk),
     C(no_member_answers) or C(cannot),

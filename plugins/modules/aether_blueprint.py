@@ -231,62 +231,31 @@ msg:
   returned: always
   type: str
 endpoints:
-  description: The management endpoints that were used, each V(ID=URL).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: str
-  sample: [n1=http://10.0.0.1:8080]
 api:
   description: The dialect that the members speak.
   returned: when a member was asked
   type: str
 cluster:
-  description: RV(ignore:cluster.leader), RV(ignore:cluster.ids), and RV(ignore:cluster.members) with what each member says of itself
-    and which members see it.
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample:
-    leader: n1
-    ids: [n1, n2, n3]
-    members:
-      - id: n1
-        answers: true
-        ready: true
-        healthy: true
-        state: ON_DUTY
-        in_views_of: [n2, n3]
 quorum:
-  description:
-    - C(needed), the healthy members that make a majority; C(have), how many there are; C(can_lose), how many the cluster can lose, whichever they are;
-      C(survives_without), for each member.
-    - C(agreed), whether all healthy members name one leader and see each other; C(state_evidence), C(compared) or C(none).
-    - C(reasons), every finding with C(code), C(node), C(sentence), and in C(blocks) the requirements that it breaks.
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample:
-    needed: 2
-    have: 3
-    can_lose: 1
-    agreed: true
-    state_evidence: compared
-    survives_without: {n1: true, n2: true, n3: true}
-    reasons: []
 actions:
-  description: The writes that were sent, or in check mode would be, each with C(method), C(path), C(node), C(why) and C(sent).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: dict
-  sample:
-    - method: POST
-      path: /api/scale
-      node: n1
-      why: scale org.example:my-slice:1.0.0 to 5 instances
-      sent: true
 waited:
-  description: How long the task waited in C(seconds), and how often it asked (C(polls)).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample: {seconds: 3.2, polls: 6}
 failure:
   description:
     - For branching on a failure, C(kind) and what belongs to it; C(refusals) with C(code), C(sentence) and C(option); C(findings), what is wrong with the

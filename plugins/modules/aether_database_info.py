@@ -90,8 +90,13 @@ seealso:
     description: Show and repair the migrations of the databases.
   - module: pragmatica.aether.aether_deploy
     description: Deploy an application, and migrate its databases.
-extends_documentation_fragment:
-  - pragmatica.aether.read_only
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

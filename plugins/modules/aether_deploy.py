@@ -191,11 +191,10 @@ msg:
   returned: always
   type: str
 endpoints:
-  description: The management endpoints that were used, each V(ID=URL).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: str
-  sample: [n1=http://10.0.0.1:8080]
 api:
   description: The dialect that the members speak.
   returned: when a member was asked

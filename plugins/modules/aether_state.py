@@ -159,11 +159,10 @@ missing_jars:
   version_added: 0.6.0
   elements: str
 endpoints:
-  description: The management endpoints that were used, each V(ID=URL).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: str
-  sample: [n1=http://10.0.0.1:8080]
 api:
   description: The dialect that the members speak.
   returned: when a member was asked
@@ -177,21 +176,14 @@ quorum:
   returned: when the members were asked
   type: dict
 actions:
-  description: The writes that were sent, or in check mode would be, each with C(method), C(path), C(node), C(why) and C(sent).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: list
   elements: dict
-  sample:
-    - method: POST
-      path: /api/blueprint
-      node: n1
-      why: "as it was saved; blueprint org.example:shop:1.0.0: none, saved org.example:cart:1.0.0 2 (at least 1)"
-      sent: true
 waited:
-  description: How long the task waited in C(seconds), and how often it asked (C(polls)).
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample: {seconds: 3.2, polls: 6}
 failure:
   description: For branching on a failure, C(kind), which is C(bad_input), C(cannot), C(no_member_answers), C(refused), C(other_state), C(newer_state),
     C(incomplete), C(unwritable), C(write_failed), C(not_settled), C(differs) or C(late_change), and what belongs to it.
