@@ -8,6 +8,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.port_rules import (
+    FOR_LOW_PORTS,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     changed_settings,
 )
@@ -91,7 +94,7 @@ def test_a_large_heap_that_fits_is_a_warning():
         ({APPLICATION: 4000, CLUSTER: 3000}, {}, {}),
         ({APPLICATION: 9186, KEEPER: 9187}, {}, {}),
         ({MANAGEMENT: 8070, APPLICATION: 8071}, {}, {}),
-        ({APPLICATION: 80}, {}, {"drop_ins": [drop_in(*changed_settings.FOR_LOW_PORTS)]}),
+        ({APPLICATION: 80}, {}, {"drop_ins": [drop_in(*FOR_LOW_PORTS)]}),
         ({APPLICATION: 80}, {}, {"unprivileged_port_start": 0}),
     ],
     ids=str,
