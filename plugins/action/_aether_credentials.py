@@ -11,7 +11,6 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.api.connection import CONNECTION_SPEC, environment_name
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.host.inspection import OPTIONS
 from ..plugin_utils.ansible_compat.connections import use_pipelining
@@ -21,6 +20,7 @@ from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import refusing, value_of
+from ..plugin_utils.operation_action import connection_options_in
 from ..plugin_utils.render.node_files import certificate_files, secrets_file
 from ..plugin_utils.run_state import HostResults
 
@@ -46,7 +46,7 @@ class ActionModule(ActionBase):
             return seen
         if failure := failure_of_visit(inventory, seen):
             return {**failure, "refused": True}
-        access = {**inventory.access(), **_from_environment()}
+        access = {**inventory.access(), **connection_options_in(os.environ)}
         proof = Proof(inventory, access, {variables.host: seen}, HostDisks(self, inventory).ask)
         if refusal := next(refusals(inventory, seen, proof), None):
             message = f"No credentials were written on {variables.host}. {refusal.sentence}"
@@ -77,8 +77,3 @@ class ActionModule(ActionBase):
         result = self._execute_module(f"pragmatica.aether.{module}", options, task_vars=task_vars)
         result.pop("invocation", None)  # Java options may have passwords
         return dict(result)
-
-
-def _from_environment() -> Data:
-    values = {option: os.environ.get(environment_name(option)) for option in CONNECTION_SPEC}
-    return {option: value for option, value in values.items() if value}

@@ -58,7 +58,7 @@ from .hosts.former_ports import former_ports
 from .inventory.app_access import allows_open_routes
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
-from .inventory.paths import ROOT
+from .inventory.paths import is_in_own_tasks
 from .inventory.variables import BadInventory, as_list, refusing
 from .plain import plain
 from .report.failure_reasons import reason
@@ -129,7 +129,8 @@ class OperationAction(ActionBase):
         inventory = inventory_of(self._task, self._templar, task_vars)
         self._stands_in = HostResults(task_vars).stands_in
         arguments = self._complete(plain(self._task.args), operation, inventory)
-        arguments["names_variables"] = _is_own_task(task_vars)
+        place = Path(task_vars.get("role_path") or task_vars.get("playbook_dir") or "")
+        arguments["names_variables"] = is_in_own_tasks(place.resolve())
         outcome = self._run_where_it_belongs(operation, arguments, inventory, task_vars)
         outcome = self.finished(outcome, arguments, inventory)
         result.update(outcome)
@@ -163,12 +164,7 @@ class OperationAction(ActionBase):
         """
         spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
         names = {alias: name for name in spec for alias in spec[name].get("aliases", ())}
-        environment = {**os.environ, **environment_of(self)}
-        found: Data = {
-            option: environment[environment_name(option)]
-            for option in CONNECTION_SPEC
-            if environment.get(environment_name(option))
-        }
+        found = connection_options_in({**os.environ, **environment_of(self)})
         for former, value in given.items():
             option = names.get(former, former)
             is_text = spec.get(option, {}).get("type", "str") in ("str", "path", "raw")
@@ -280,9 +276,7 @@ class OperationAction(ActionBase):
 
     def _run_via(self, via: str, arguments: Data, inventory: Inventory) -> Data:
         host = other_host(self, variables_to_connect(self, inventory, via), as_root=False)
-        outcome = self.run_on_host(host, arguments)
-        outcome.pop("ansible_facts", None)  # its Python is not that of the task's host
-        return outcome
+        return self.run_on_host(host, arguments)
 
     def _is_here(self, path: str) -> bool:
         try:
@@ -291,10 +285,9 @@ class OperationAction(ActionBase):
             return False
 
 
-def _is_own_task(task_vars: Any) -> bool:
-    """Tell whether the task is in a playbook or a role of the collection."""
-    place = Path(task_vars.get("role_path") or task_vars.get("playbook_dir") or "").resolve()
-    return any(place.is_relative_to(ROOT / own) for own in ("playbooks", "roles"))
+def connection_options_in(environment: Mapping[str, str]) -> Data:
+    values = {option: environment.get(environment_name(option)) for option in CONNECTION_SPEC}
+    return {option: value for option, value in values.items() if value}
 
 
 def kind_of_failure(outcome: Data) -> str:

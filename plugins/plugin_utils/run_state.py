@@ -37,7 +37,7 @@ NO_PLAN: Result = {
 class RegisteredPlan:
     """What tasks and plugins read of the result ``plan`` of _aether_plan_info."""
 
-    data: Result  # all of it, for filters that hand it on
+    data: Result  # all of it
     change: str = ""
     api: str = "auto"
     generation: str = ""
@@ -53,7 +53,6 @@ class RegisteredPlan:
     skips_drains: bool = False
     ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
-    notes: Sequence[str] = ()
     remaining: Sequence[str] = ()
     previous_release: str = ""
     summary: Sequence[str] = ()
@@ -486,7 +485,7 @@ class RunState:
         self.host = host
         self._by_host: dict[str, HostResults] = {}
         self.own = self.of(host)
-        self.plan = self.as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
+        self.plan = self._as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
 
     @classmethod
     def of_newest_plan(cls, hostvars: Any, group: str = "") -> RunState | None:
@@ -497,11 +496,9 @@ class RunState:
         plans = {host: plan for host in hosts if (plan := HostResults.of(hostvars, host).plan())}
         if not plans:
             return None
-        run = cls(hostvars, max(plans, key=lambda host: plans[host].at))
-        run.plan = run.as_followed(plans[run.host])
-        return run
+        return cls(hostvars, max(plans, key=lambda host: plans[host].at))
 
-    def as_followed(self, plan: RegisteredPlan) -> RegisteredPlan:
+    def _as_followed(self, plan: RegisteredPlan) -> RegisteredPlan:
         """Switch to the fallback if the new node that starts first has not got in sync."""
         if plan.data.get("fallback") and self.of(plan.steps[0].host).given_up_plan == plan.at:
             return plan.with_fallback()

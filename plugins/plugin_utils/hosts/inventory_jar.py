@@ -74,7 +74,6 @@ def read_jar(path: str, url: str, sha256: str) -> Data:
 
 
 def jar_of(variables: HostVariables) -> Data:
-    """Read the JAR that a host's variables name, as ``read_jar`` does."""
     return read_jar(*(value_of(name, variables) for name in VARIABLES))
 
 

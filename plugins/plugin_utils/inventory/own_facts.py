@@ -16,7 +16,7 @@ from typing import Any
 
 from ..ansible_compat.running_task import RunningTask, running_task
 from ..run_state import HostResults
-from .paths import ROOT
+from .paths import is_in_own_tasks
 
 Key = tuple[str, str]  # the host, and the name of the variable
 
@@ -42,8 +42,7 @@ def is_same(value: Any, fact: Any) -> bool:
 @cache
 def forget_in_users_task(running: RunningTask) -> list[Key]:
     """Forget those that plugins derive from the variables themselves, and list them."""
-    folders = Path(running.task.get_path()).resolve().parents
-    is_ours = ROOT / "roles" in folders or ROOT / "playbooks" in folders
+    is_ours = is_in_own_tasks(Path(running.task.get_path()).resolve().parent)
     if is_ours or running.task.action.endswith("_aether_inventory_check"):  # that replaces them
         return []
     notes = own_facts(running, running.all_hosts)

@@ -99,7 +99,7 @@ def checked_output(path: str) -> str:
     """
     place = Path(os.path.realpath(os.path.expanduser(os.path.expandvars(path))))
     is_installed = (ROOT / "MANIFEST.json").exists()
-    if _is_ours(place) or (is_installed and place.is_relative_to(ROOT)):
+    if is_in_own_tasks(place) or (is_installed and place.is_relative_to(ROOT)):
         raise ValueError(
             "It is inside of the collection, where an update deletes it. In the collection's"
             " playbooks and roles, playbook_dir and role_path are its own folders. Begin the path"
@@ -126,8 +126,9 @@ def _folders() -> list[Path]:
     playbooks = filter(os.path.isfile, context.CLIARGS.get("args") or ())
     names = [*(running.search_path if running else ()), *map(os.path.dirname, playbooks)]
     folders = (Path(name).resolve() for name in names)
-    return [folder for folder in folders if not _is_ours(folder)]
+    return [folder for folder in folders if not is_in_own_tasks(folder)]
 
 
-def _is_ours(folder: Path) -> bool:
-    return folder.is_relative_to(ROOT / "roles") or folder.is_relative_to(ROOT / "playbooks")
+def is_in_own_tasks(path: Path) -> bool:
+    """Tell whether a resolved path is in a role or among the playbooks of the collection."""
+    return path.is_relative_to(ROOT / "roles") or path.is_relative_to(ROOT / "playbooks")

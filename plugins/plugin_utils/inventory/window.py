@@ -28,7 +28,6 @@ class Window(NamedTuple):
     zone: ZoneInfo | None = None
 
     def is_open(self, now: datetime | None = None) -> bool:
-        """By default: now."""
         at = (now or datetime.now()).astimezone(self.zone).time()
         if self.begins < self.ends:
             return self.begins <= at < self.ends

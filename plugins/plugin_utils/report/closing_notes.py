@@ -33,35 +33,33 @@ def steps_done(run: RunState) -> Sequence[Step]:
     return StepLog(C.DEFAULT_LOCAL_TMP).done(run.plan.steps, since=run.plan.at)
 
 
-def _verbs(steps: Sequence[Step]) -> dict[str, str]:
-    """Say what the last step does to each node. Some steps change none."""
-    return {step.node: DONE[step.action] for step in steps if step.action in DONE}
+def _nodes_by_verb(
+    steps: Sequence[Step], members: Sequence[str], dead: Sequence[str], verb_of_new: str
+) -> dict[str, str]:
+    """Map each verb to its nodes. A node's last step counts, and some steps change none."""
+    verbs = {step.node: DONE[step.action] for step in steps if step.action in DONE}
+    verbs.update({step.node: verb_of_new for step in steps if step.new})
+    verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
+    return {
+        verb: ", ".join(sorted(node for node in verbs if verbs[node] == verb))
+        for verb in sorted(set(verbs.values()))
+    }
 
 
 def changed_members(
     steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]
 ) -> list[str]:
-    """One line. A member with several steps is named once."""
-    verbs = _verbs(steps)
-    verbs.update({step.node: "added" for step in steps if step.new})
-    verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
-    parts = [
-        "%s %s" % (verb, ", ".join(sorted(node for node in verbs if verbs[node] == verb)))
-        for verb in sorted(set(verbs.values()))
-    ]
+    """Say in one line what the run has done."""
+    nodes = _nodes_by_verb(steps, members, dead, verb_of_new="added")
+    parts = [f"{verb} {names}" for verb, names in nodes.items()]
     return ["Changed: %s." % "; ".join(parts)] if parts else []
 
 
 def dry_run_line(steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]) -> str:
-    """Say what the run would have done. A member with several steps is named once."""
-    verbs = _verbs(steps)
-    verbs.update({step.node: "started" for step in steps if step.new})
-    verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
-    sentences = [
-        f"{', '.join(sorted(node for node in verbs if verbs[node] == verb))} would be {verb}."
-        for verb in ("started", "removed", "stopped", "restarted")
-        if verb in verbs.values()
-    ]
+    """Say what the run would have done."""
+    nodes = _nodes_by_verb(steps, members, dead, verb_of_new="started")
+    order = ("started", "removed", "stopped", "restarted")
+    sentences = [f"{nodes[verb]} would be {verb}." for verb in order if verb in nodes]
     return " ".join(["This was a dry run.", *sentences])
 
 

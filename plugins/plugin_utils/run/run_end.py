@@ -120,7 +120,7 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
         msg=incomplete or _exposure(open_routes) or _loss(run, lost, lost_routes),
         has_enough_instances=has_minimum and not gone,
-        unsettled=[*gone, *unsettled(run)],
+        unsettled=[*gone, *status.get("unsettled", ())],
         repairs=repairs(run),
         closing_lines=[*table, *last_notes(run, variables), *lost.lines, *warning],
     )
@@ -192,11 +192,6 @@ def left_down(run: RunState) -> list[str]:
     return [node for node in run.plan.left_down if node in run.plan.members]
 
 
-def unsettled(run: RunState) -> list[str]:
-    """Return the sentences of the last status about slices that have not settled."""
-    return list(run.own.status.get("unsettled", ()))
-
-
 def vanished_slices(run: RunState) -> list[str]:
     """Say which slices ran before the change, and have no active instance now."""
     gone = vanished(run.ran_before, _active_instances(run))
@@ -221,11 +216,7 @@ def _active_instances(run: RunState) -> Counter[str]:
     return Counter(artifact for artifacts in by_member.values() for artifact in artifacts)
 
 
-def changes_members(run: RunState) -> bool:
-    return run.plan.change in ("add", "remove", "replace") and bool(run.plan.steps)
-
-
-def left_to_do(run: RunState, variables: Variables) -> list[str]:
+def left_to_do(run: RunState) -> list[str]:
     """Sentences about what the user has to run next."""
     sentences = [run.steps_left["msg"]] if run.steps_left else []
     if left_down(run):
@@ -236,7 +227,8 @@ def left_to_do(run: RunState, variables: Variables) -> list[str]:
 
 def monitoring_notes(run: RunState, variables: Variables) -> list[str]:
     is_watched = (variables.get("groups") or {}).get("aether_monitoring")
-    is_done = changes_members(run) and not variables.get("ansible_check_mode")
+    changes_members = run.plan.change in ("add", "remove", "replace") and bool(run.plan.steps)
+    is_done = changes_members and not variables.get("ansible_check_mode")
     return [WATCH] if is_watched and is_done else []
 
 
@@ -254,7 +246,7 @@ def last_notes(run: RunState, variables: Variables) -> list[str]:
     return [
         *scaled_slices(run),
         *run.plan.remaining,
-        *left_to_do(run, variables),
+        *left_to_do(run),
         *closing_notes(run, variables),
         *smaller_slices(run),
         *repairs(run),

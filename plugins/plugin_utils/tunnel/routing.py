@@ -124,7 +124,9 @@ class Way:
         if self._is_through:
             tried = self._from_a_host(address, port, timeout)
             if tried is None and not self._hosts.named:  # this port may be open after all
-                tried = _unless_failed(self._directly(address, port, min(timeout, SECOND_TRY)))
+                direct = self._directly(address, port, min(timeout, SECOND_TRY))
+                if direct.connection:
+                    return direct.connection
             if tried is None:
                 raise self._out_of_reach(address, port)
             return tried.result()
@@ -243,7 +245,3 @@ class Way:
             why = self._relays[host].failure or "it does not answer"
             text += ", and cannot go through %s (%s)" % (host, why)
         return EndpointTrouble(OUT_OF_REACH, text)
-
-
-def _unless_failed(tried: Tried) -> Tried | None:
-    return tried if tried.connection else None

@@ -12,13 +12,13 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.filter.filters import lacks_folders
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
-    results_of,
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.keeper_service import (
+    may_have_keeper,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.once_per_task import (
     once_per_task,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import NO_PLAN
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import NO_PLAN, RunState
 
 PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
 KEEPER = {"/etc/systemd/system/aether-keeper.service": "file root:root 0644 0a1b"}
@@ -56,7 +56,7 @@ def test_a_folder_that_differs_is_worth_a_visit(seen, lacks):
 )
 def test_only_a_plan_shows_that_there_is_no_keeper_to_stop(variables, may):
     hosts = {"n1": {"aether__plan": {"plan": dict(NO_PLAN)}, **variables}}
-    assert results_of(hosts, "n1")["may_have_keeper"] is may
+    assert may_have_keeper(RunState(hosts, "n1")) is may
 
 
 class HostVars(UserDict):

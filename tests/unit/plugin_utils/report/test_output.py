@@ -28,9 +28,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.closing_n
     closing_table,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.terminal import fitted
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
-    results_of,
-)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import last_notes
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 from simnode.testing import SimCluster
 from support.clusters.fakes import run
@@ -138,7 +136,7 @@ def test_the_version_is_not_repeated_after_the_preflight(named, lines):
 
 def test_only_notes_that_still_hold_end_the_play():
     plan = {"change": "start", "steps": [], "notes": ["Copies.", "Left."], "remaining": ["Left."]}
-    assert results_of({"n1": {"aether__plan": {"plan": plan}}}, "n1")["closing_notes"] == ["Left."]
+    assert last_notes(RunState({"n1": {"aether__plan": {"plan": plan}}}, "n1"), {}) == ["Left."]
 
 
 def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
