@@ -74,7 +74,6 @@ MAX_ANSWER = 2 * 2**20  # bytes; the largest measured answer has 40 KB
 MAX_REFUSAL = 64 * 2**10  # bytes that are read of an error
 LONGEST_SENTENCE = 500  # characters of a member's message
 SLOWEST = 2**20  # bytes per second; a slower transfer of an artifact times out
-# It names the variable, because progress lines and keepers repeat it as it is.
 RETRY_STATUS = (429, 502, 503, 504)  # of an overloaded node
 READ_RETRIES = 2
 FIRST_BACK_OFF = 0.15

@@ -83,8 +83,8 @@ def _with_names(text: str, new_name: Callable[[str, str], str]) -> str:
 def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) -> str:
     """Set ``key`` in each ``[[slices]]`` table for whose values ``number_for`` gives a number."""
     changed = []
-    for table, values in _tables(text):
-        number = number_for(values["slices"][0]) if _is_slice(table, values) else None
+    for table, entry in _tables(text):
+        number = None if entry is None else number_for(entry)
         if number is None:
             changed.append(table)
         else:
@@ -99,8 +99,8 @@ def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) 
 def with_notes(text: str, note: str, numbers: Mapping[str, int]) -> str:
     """Give these slices one of the comments in NOTED, with their number. 0 removes it."""
     changed = []
-    for table, values in _tables(text):
-        artifact = values["slices"][0]["artifact"] if _is_slice(table, values) else ""
+    for table, entry in _tables(text):
+        artifact = "" if entry is None else entry["artifact"]
         if artifact in numbers:
             header, *body = _statements(table)
             comment = f"{note}{numbers[artifact]}\n" if numbers[artifact] else ""
@@ -113,11 +113,9 @@ def with_notes(text: str, note: str, numbers: Mapping[str, int]) -> str:
 
 def noted_counts(text: str) -> dict[str, int]:
     """Read the user's counts that the collection has replaced. 0 for any other slice."""
-    counts = {}
-    for table, values in _tables(text) if COUNT_NOTE in text else ():
-        if _is_slice(table, values):
-            counts[str(values["slices"][0].get("artifact"))] = _noted_number(table, COUNT_NOTE)
-    return counts
+    if COUNT_NOTE not in text:
+        return {}
+    return {artifact: _noted_number(table, COUNT_NOTE) for artifact, table in _slice_tables(text)}
 
 
 def _noted_number(table: str, note: str) -> int:
@@ -129,10 +127,7 @@ def _noted_number(table: str, note: str) -> int:
 def noted_defaults(text: str) -> dict[str, int]:
     """Read the default minimums of the slices whose minAvailable the collection has written."""
     defaults = {}
-    for table, values in _tables(text):
-        if not _is_slice(table, values):
-            continue
-        artifact = str(values["slices"][0].get("artifact"))
+    for artifact, table in _slice_tables(text):
         if noted := _noted_number(table, DEFAULT_NOTE):
             defaults[artifact] = noted
         elif unnoted := UNNOTED.match(table):
@@ -144,20 +139,19 @@ def noted_defaults(text: str) -> dict[str, int]:
 
 def undecided_minimums(text: str) -> set[str]:
     """Find the slices whose minAvailable may be the user's, or written by version 0.11."""
-    unnoted = {
-        str(values["slices"][0].get("artifact"))
-        for table, values in _tables(text)
-        if _is_slice(table, values) and UNNOTED.match(table)
-    }
+    unnoted = {artifact for artifact, table in _slice_tables(text) if UNNOTED.match(table)}
     return unnoted.difference(noted_defaults(text))
 
 
-def _is_slice(table: str, values: Data) -> bool:
-    return table.lstrip().startswith("[[") and isinstance(values.get("slices"), list)
+def _slice_tables(text: str) -> Iterator[tuple[str, str]]:
+    """Yield the artifact and the text of each ``[[slices]]`` table."""
+    for table, entry in _tables(text):
+        if entry is not None:
+            yield str(entry.get("artifact")), table
 
 
-def _tables(text: str) -> Iterator[tuple[str, Data]]:
-    """(text, values) of each table. One with a mistake comes without values."""
+def _tables(text: str) -> Iterator[tuple[str, Data | None]]:
+    """Yield the text of each table, and its values if it is a valid ``[[slices]]`` table."""
     tables: list[list[str]] = [[]]
     for statement in _statements(text):
         if _is_header(statement):
@@ -165,9 +159,11 @@ def _tables(text: str) -> Iterator[tuple[str, Data]]:
         tables[-1].append(statement)
     for table in map("".join, tables):
         try:
-            yield table, toml.loads(table)
+            slices = toml.loads(table).get("slices")
         except (toml.TOMLDecodeError, RecursionError):
-            yield table, {}
+            slices = None
+        is_slice = table.lstrip().startswith("[[") and isinstance(slices, list)
+        yield table, slices[0] if is_slice else None
 
 
 def _statements(text: str) -> Iterator[str]:

@@ -111,16 +111,14 @@ class Floor:
     holds_counts: bool = True  # whether a count is also the minimum
 
     def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[Finding]:
-        text = "has %s = %d, and Aether from 1.0.0-rc4 on needs %d or more."
         if instances < self.instances:
-            return [
-                about(artifact, "few_instances", text % ("instances", instances, self.instances))
-            ]
-        if minimum and minimum < self.minimum:
-            return [
-                about(artifact, "few_instances", text % ("minAvailable", minimum, self.minimum))
-            ]
-        return []
+            key, number, least = "instances", instances, self.instances
+        elif minimum and minimum < self.minimum:
+            key, number, least = "minAvailable", minimum, self.minimum
+        else:
+            return []
+        problem = f"has {key} = {number}, and Aether from 1.0.0-rc4 on needs {least} or more."
+        return [about(artifact, "few_instances", problem)]
 
 
 def default_minimum_of(instances: int) -> int:

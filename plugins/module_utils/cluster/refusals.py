@@ -368,7 +368,7 @@ def with_removed(members: Sequence[str], want: Want) -> str:
 
 def _way_to_a_good_size(cluster: Situation) -> str:
     want, look = cluster.want, cluster.look
-    members = frozenset[str]().union(*cluster.lists.values()).difference(look.retired)
+    members = look.in_peer_lists.difference(look.retired)
     lacks_members = not members <= cluster.lists.keys()
     if want.remove and len(cluster.staying) > SMALLEST:
         return "Remove one member more, or one less."
@@ -385,7 +385,7 @@ def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
     """Refusals because of steps on hosts that are unreachable, or not in the play."""
     want, changed = cluster.want, {step.node for step in steps}
     lost = [i for i in want.unreachable if i in changed and i not in want.limited]
-    members = frozenset[str]().union(*cluster.lists.values())
+    members = cluster.look.in_peer_lists
     dead = [i for i in lost if i in want.remove and i not in cluster.lists]
     down = [i for i in lost if i in members and i not in (*dead, *cluster.lists)]
     host_down = Finding("unreachable", f"{', '.join(down)} is unreachable.", remedy=ASK_STATUS)

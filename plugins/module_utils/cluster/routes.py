@@ -62,9 +62,8 @@ class Routing:
     routes: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
     # By artifact, of the slices with routes or subscriptions: only their unloads do harm.
     hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    unread: Mapping[str, Trouble] = field(
-        default_factory=dict
-    )  # member -> why its table is missing
+    # By member: why its table is missing.
+    unread: Mapping[str, Trouble] = field(default_factory=dict)
     subscribers: Sections = field(default_factory=dict)
     publishers: Sections = field(default_factory=dict)
     delivery: Delivery = field(default_factory=Delivery)

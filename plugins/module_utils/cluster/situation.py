@@ -26,7 +26,7 @@ class Situation:
         self.look, self.want = look, want
         self.lists: Lists = look.peer_lists
         self.connected = frozenset[str]().union(*(v.peers for v in look.answering))
-        self.not_in_inventory = frozenset[str]().union(*self.lists.values()) - look.listed
+        self.not_in_inventory = look.in_peer_lists - look.listed
         self.running = {i: p for i, p in self.lists.items() if i not in look.out_of_sync}
         self.staying = tuple(i for i in look.ids if i not in want.remove)
         self.peers = (look.ids if want.keep_lists else self.staying) + look.retired

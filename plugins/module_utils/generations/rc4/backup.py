@@ -21,25 +21,21 @@ class Backup:
         return has_backup(session)
 
     def wait_until_restored(self, session: Session, timeout: float) -> None:
-        _wait_for_writes(session, timeout)
+        """A new cluster takes no writes until it has restored its backup. Raises AetherError."""
 
+        def takes_writes() -> Polled:
+            leader = session.endpoint_of(able(session)[0])
+            try:
+                session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
+            except EndpointTrouble as error:
+                if error.trouble.kind != "unauthorized":  # the next write reports such a key
+                    return False, f"Aether restores its backup ({error})"
+            return True, "Aether has restored its backup"
 
-def _wait_for_writes(session: Session, timeout: float) -> None:
-    """A new cluster takes no writes until it has restored its backup. Raises AetherError."""
-
-    def takes_writes() -> Polled:
-        leader = session.endpoint_of(able(session)[0])
-        try:
-            session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
-        except EndpointTrouble as error:
-            if error.trouble.kind != "unauthorized":  # the next write reports such a key
-                return False, f"Aether restores its backup ({error})"
-        return True, "Aether has restored its backup"
-
-    waited = session.wait(takes_writes, timeout)
-    if not waited.met:
-        message = (
-            f"Nothing is restored yet: after {waited.seconds:.0f} s, {waited.last}. Run this again,"
-            " and it continues."
-        )
-        raise AetherError("not_settled", message, left=[])
+        waited = session.wait(takes_writes, timeout)
+        if not waited.met:
+            message = (
+                f"Nothing is restored yet: after {waited.seconds:.0f} s, {waited.last}. Run this"
+                " again, and it continues."
+            )
+            raise AetherError("not_settled", message, left=[])

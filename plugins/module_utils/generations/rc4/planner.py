@@ -160,10 +160,9 @@ class Planner:
         if is_whole and is_done:
             story = ("The nodes have restarted, and none stops again.",) if want.phase else ()
             return Plan(want.change, story=story, restore=self.is_unfinished, anew=True)
-        members = frozenset[str]().union(*self.cluster.lists.values())
         grows = want.change != "full_restart" and self.has_majority
         steps = [
-            replace(step, new=grows and step.node not in members)
+            replace(step, new=grows and step.node not in self.look.in_peer_lists)
             for step in forming_steps(names, self.number)
         ]
         # No old process may run on beside the new cluster.
