@@ -6,9 +6,7 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Iterable
-from contextlib import suppress
 from dataclasses import replace
 
 from ..basics.errors import Data
@@ -21,11 +19,9 @@ from .state import State
 def lowered_slices(drain_notes: Iterable[str]) -> frozenset[str]:
     """Name the slices that a drain has lowered. The note of one that has ended names none."""
     slices: set[str] = set()
-    for text in drain_notes:
-        with suppress(ValueError, RecursionError):
-            note = json.loads(text)
-            if stored.fits(note, {"restore": {str: {}}}):
-                slices.update(note["restore"])
+    for note in stored.parse_each(drain_notes):
+        if stored.fits(note, {"restore": {str: {}}}):
+            slices.update(note["restore"])
     return frozenset(slices)
 
 

@@ -121,7 +121,6 @@ class Drain:
         self.debts = self.owner.debts
         self.intents = self.debts.intents
         self.moves = self.owner.moves
-        self.waited = self.moves.waited
         session.look()
         self.intent = self.debts.of(node)
         self.interrupted: list[str] = []
@@ -410,7 +409,7 @@ class Drain:
         failures = {}
         for artifact, count in counts.items():
             try:
-                self._scale(artifact, count, NEXT_SLICE_AFTER)
+                self._scale(artifact, count)
             except AetherError as error:
                 failures[artifact] = error
         restored = [artifact for artifact in counts if artifact not in failures]
@@ -466,9 +465,9 @@ class Drain:
             raise AetherError("not_active", f"{text} {START_IT}" if is_down else text)
         return "%s is back on duty." % node
 
-    def _scale(self, artifact: str, count: int, timeout: float = PATIENCE) -> None:
+    def _scale(self, artifact: str, count: int) -> None:
         self.expected[artifact] = f"{count} wanted"
-        self.moves.scale(artifact, count, timeout)
+        self.moves.scale(artifact, count, NEXT_SLICE_AFTER)
         if not self.check_mode and self.look.layout.targets.get(artifact) != count:
             raise AetherError("not_active", f"{artifact} does not get {count} instances.")
 
@@ -520,7 +519,7 @@ class Drain:
         return common_result(
             self.session,
             self.look,
-            self.waited,
+            self.moves.waited,
             **warnings,
             msg=" ".join([*self.interrupted, text]).strip() or "There is no interrupted drain.",
             changed=any(self.session.actions) and not self.may_be_repeated,

@@ -121,16 +121,12 @@ def _always_lowers(planner: RoutePlanner, counts: Mapping[str, int]) -> bool:
         artifact = move.subject
         routing = planner.routing
         if artifact in routing.routes:
-            outcomes = [_without(routing, artifact, m) for m in sorted(routing.hosts[artifact])]
+            hosts = sorted(routing.hosts[artifact])
+            outcomes = [planner.routing_after_unload(artifact, member) for member in hosts]
             routing = min(outcomes, key=_known_hosts, default=routing)
         targets = {**planner.layout.targets, artifact: planner.layout.targets[artifact] - 1}
         planner = replace(planner, routing=routing, layout=planner.layout._replace(targets=targets))
     return not planner.routing.unread
-
-
-def _without(routing: Routing, artifact: str, member: str) -> Routing:
-    hosts = {**routing.hosts, artifact: routing.hosts[artifact] - {member}}
-    return replace(routing, hosts=hosts).forgetting([member])
 
 
 def _known_hosts(routing: Routing) -> list[int]:

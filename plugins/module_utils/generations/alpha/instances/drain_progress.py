@@ -18,8 +18,8 @@ from ....basics.waiting import Lasting, Polled, Waited
 from ....cluster.drain_plan import what_is_left, why_not_drained
 from ....cluster.failures import not_started
 from ....cluster.model import DECOMMISSIONED, ON_DUTY
-from ....cluster.report import short, some
 from .moves import OFF_DUTY, PATIENCE, PER_SLICE, Moves, without_room
+from .route_tables import names
 from .unloading import keeping_subscriptions
 
 STUCK_AFTER = 9.0  # seconds without progress; a slice seems to have no room while it moves
@@ -149,7 +149,7 @@ class BestEffort:
         # The leader takes a stale entry for an instance, and moves nothing else before it.
         patience = PER_SLICE if crowded - loaded else STUCK_AFTER
         is_over = is_stuck and time.monotonic() - self._moved_at > patience
-        return is_over, f"{self.member} still runs {some(sorted(map(short, loaded)))}."
+        return is_over, f"{self.member} still runs {names(loaded)}."
 
     def _loaded(self) -> frozenset[str]:
         """Leave out slices that the node keeps after their entry has gone: nobody calls those."""

@@ -10,9 +10,7 @@ that was away would bring the drain back otherwise.
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -43,9 +41,7 @@ class HostNotes:
         asked = self._disks.ask(unknown, "read_drains", PATIENCE).values
         found = list(self._recorded().values())
         for texts in (*inspected.values(), *asked.values()):
-            for text in texts:
-                with suppress(ValueError, RecursionError):
-                    found.append(json.loads(text))
+            found.extend(stored.parse_each(texts))
         return found
 
     def write(self, note: Data, is_for_own_host: bool = False) -> list[bool]:

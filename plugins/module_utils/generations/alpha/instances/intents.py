@@ -232,7 +232,7 @@ class Intents:
         return not set(intent["endpoints"]).isdisjoint(self.endpoints)
 
 
-def intents_of(session: Session, path: str | None = None, found: Sequence[Data] = ()) -> Intents:
+def intents_of(session: Session, path: str | None, found: Sequence[Data]) -> Intents:
     urls = [endpoint.url for endpoint in session.endpoints]
     if session.disks is None:
         return Intents(path, urls, found, None)

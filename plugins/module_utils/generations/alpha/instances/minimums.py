@@ -34,14 +34,19 @@ def own_minimum(session: Session, artifact: str) -> int | None:
     return None if is_overwritten else shown
 
 
+def forbidden_counts(session: Session, counts: Mapping[str, int]) -> dict[str, int]:
+    """Return those of these counts that the minimums of the last look forbid."""
+    shown = session.last.layout.minimums
+    return {a: count for a, count in counts.items() if shown.get(a, 0) > count}
+
+
 def fixed_minimums(session: Session, counts: Mapping[str, int]) -> list[str]:
     """List the slices whose minimum forbids these counts, and cannot be lowered.
 
     Only a blueprint that lists the slice can do that. In a file with further sections, the user's
     minAvailable is never changed.
     """
-    shown = session.last.layout.minimums
-    forbidden = {a for a, count in counts.items() if shown.get(a, 0) > count}
+    forbidden = set(forbidden_counts(session, counts))
     for document in read_documents(session) if forbidden else ():
         file = kept_file(session, document)
         entries = file.slices if file and file.more else ()
@@ -55,8 +60,7 @@ def minimums_for(session: Session, counts: Mapping[str, int]) -> dict[str, int]:
 
     A held slice stays held, at its new count. Any other gets its blueprint's own minimum back.
     """
-    shown = session.last.layout.minimums
-    forbidden = {a: count for a, count in counts.items() if shown.get(a, 0) > count}
+    forbidden = forbidden_counts(session, counts)
     held = read_held_slices(session) if forbidden else {}
     return {
         artifact: count if artifact in held else min(count, own_minimum(session, artifact) or count)

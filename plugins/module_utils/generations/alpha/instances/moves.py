@@ -22,7 +22,7 @@ from ....cluster.report import short
 from ....operations.session import Session
 from ....operations.via_leader import ask, write_through
 from .applying import set_minimums
-from .minimums import fixed_minimums, minimums_for
+from .minimums import fixed_minimums, forbidden_counts, minimums_for
 from .route_tables import names
 from .unloading import keeping_subscriptions, remove_left_overrides
 
@@ -89,7 +89,7 @@ class Moves:
         self.asked_last = ""
         self.waited = Waited()
 
-    def scale(self, artifact: str, count: int, timeout: float = 0.0) -> None:
+    def scale(self, artifact: str, count: int, timeout: float = INSTANCE_TIMEOUT) -> None:
         """Set a count, and wait for the instances. An entry may be stale, so that may time out."""
 
         def lacks() -> list[str]:
@@ -98,7 +98,7 @@ class Moves:
 
         self.set_count(artifact, count, waits=True)
         if not self.session.check_mode:
-            self.until(lacks, timeout or INSTANCE_TIMEOUT)
+            self.until(lacks, timeout)
 
     def set_count(self, artifact: str, count: int, waits: bool = False) -> None:
         """Set the wanted number of instances, and keep the slice's subscriptions.
@@ -148,14 +148,10 @@ class Moves:
 
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts. Raises AetherError if one stays."""
-
-        def forbidden() -> dict[str, int]:
-            minimums = self.session.last.layout.minimums
-            return {a: count for a, count in counts.items() if minimums.get(a, 0) > count}
-
-        set_minimums(self.session, forbidden())
-        if forbidden() and not self.session.check_mode:
-            raise _forbidden_by_minimum(forbidden())
+        set_minimums(self.session, forbidden_counts(self.session, counts))
+        still_forbidden = forbidden_counts(self.session, counts)
+        if still_forbidden and not self.session.check_mode:
+            raise _forbidden_by_minimum(still_forbidden)
 
     def activate(self, member: str) -> None:
         """Put the member back on duty, if the last look shows it off duty."""

@@ -216,8 +216,7 @@ class Owner:
 
     def exposed_by_unloads(self, counts: Mapping[str, int]) -> set[str]:
         """Find the slices that could lose routes if one of these counts fell now."""
-        planner = self._planner()
-        return set().union(*map(planner.exposed_by_unload, planner.above(counts)))
+        return self._planner().exposed_by_unloads(counts)
 
     def can_lower_together(self, artifacts: Collection[str]) -> bool:
         return self._planner().can_lower_together(artifacts)

@@ -44,13 +44,17 @@ class RoutePlanner:
     # --- which slices would lose routes?
 
     def exposed_by_unload(self, artifact: str) -> set[str]:
-        hosts = self._routed_hosts(artifact)
         exposed: set[str] = set()
         for member in self._may_unload(artifact):
-            remaining = {**self.routing.hosts, artifact: hosts - {member}}
-            after = replace(self.routing, hosts=remaining).forgetting([member])
-            exposed |= self._newly_lost(after)
+            exposed |= self._newly_lost(self.routing_after_unload(artifact, member))
         return exposed
+
+    def exposed_by_unloads(self, counts: Mapping[str, int]) -> set[str]:
+        return set().union(*map(self.exposed_by_unload, self.above(counts)))
+
+    def routing_after_unload(self, artifact: str, member: str) -> Routing:
+        remaining = {**self.routing.hosts, artifact: self.routing.hosts[artifact] - {member}}
+        return replace(self.routing, hosts=remaining).forgetting([member])
 
     def exposed_by_drain(self, member: str) -> set[str]:
         """A drain starts a slice elsewhere before it unloads it, so a single one is safe."""
@@ -86,8 +90,7 @@ class RoutePlanner:
 
     def toward(self, counts: Mapping[str, int]) -> Move | None:
         """Lower slices to these counts, by unloads and drains."""
-        exposed = map(self.exposed_by_unload, self.above(counts))
-        return self.unloading(counts) or self.announcing(set().union(*exposed))
+        return self.unloading(counts) or self.announcing(self.exposed_by_unloads(counts))
 
     def lowering(self, counts: Mapping[str, int], keep_room: bool = False) -> Move | None:
         """As ``toward``, but it also protects other slices with extra instances."""
@@ -180,8 +183,7 @@ class RoutePlanner:
 
     def member_to_restart(self, counts: Mapping[str, int]) -> str:
         """Name the member whose restart brings these counts nearer. Empty if none does."""
-        exposed = set().union(*map(self.exposed_by_unload, self.above(counts)))
-        members = self._forgotten_hosts(exposed)
+        members = self._forgotten_hosts(self.exposed_by_unloads(counts))
 
         def harm(member: str) -> tuple[int, bool]:
             return len(self.exposed_by_drain(member)), member == self.layout.witness

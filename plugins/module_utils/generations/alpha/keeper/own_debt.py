@@ -10,9 +10,7 @@ scale the slice, so the keeper pays only soon after the start, and stops once it
 
 from __future__ import annotations
 
-import json
 import time
-from contextlib import suppress
 
 from ....basics.errors import AetherError
 from ....cluster.drain_plan import Counts
@@ -72,9 +70,8 @@ class OwnDebt:
 
     def _open_notes(self) -> list[Intent]:
         """Read the notes of drains on this host. One that has ended lacks the fields."""
-        notes = []
-        with suppress(OSError):
-            for text in Disk("", "", "", data=self.host.config.data).read_drains():
-                with suppress(ValueError, RecursionError):
-                    notes.append(json.loads(text))
-        return [note for note in notes if stored.fits(note, FORM)]
+        try:
+            texts = Disk("", "", "", data=self.host.config.data).read_drains()
+        except OSError:
+            return []
+        return [note for note in stored.parse_each(texts) if stored.fits(note, FORM)]
