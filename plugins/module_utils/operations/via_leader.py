@@ -226,13 +226,8 @@ def write_through(
             is_unauthorized = error.trouble.kind == "unauthorized"
             is_final |= _is_final(error)
         if is_final or not set(session.last.reliable_ids) - set(tried):
-            text = "%s %s on %s did not take effect: %s"
-            text %= (
-                method,
-                path,
-                through,
-                trouble or "it was accepted, and not every member shows it",
-            )
+            reason = trouble or "it was accepted, and not every member shows it"
+            text = f"{method} {path} on {through} did not take effect: {reason}"
             failure = WriteFailed("write_failed" if trouble else "not_stored", text, **action)
             failure.said = said
             failure.status = status

@@ -97,7 +97,6 @@ def _application_table(applications: list[Data]) -> list[str]:
 
 
 def _table(entries: list[Data], without: str) -> list[str]:
-    """One line for each entry."""
     if not entries:
         return [without]
     rows = [["-" if value is None else str(value) for value in e.values()] for e in entries]

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
-from math import nextafter
+from math import inf, nextafter
 
 from ...api.application import Requests
 from ...api.client import Endpoint
@@ -19,7 +19,6 @@ from ..session import Session
 
 SHORTEST_BEFORE = 2.0  # seconds for which the former version is asked
 SPARE = 5.0  # seconds
-INFINITE = float("inf")
 ANSWERS_WITHIN = 30.0  # seconds until the former version answers again
 
 
@@ -38,8 +37,8 @@ class Check(Requests):
         self.began = {"before": time.monotonic()}
 
     def during(self, phase: str) -> list[Answered]:
-        start, times = self.began.get(phase, INFINITE), self.began.values()
-        return self.between(start, min((t for t in times if t > start), default=INFINITE))
+        start, times = self.began.get(phase, inf), self.began.values()
+        return self.between(start, min((t for t in times if t > start), default=inf))
 
     def as_data(self) -> Data | None:
         """How the application answered, for the result of the task."""
@@ -69,7 +68,7 @@ class Check(Requests):
         """
         began = time.monotonic() - alone_for
         bad = [answer.at for answer in self.between(began) if answer.problem]
-        began = self.began["after"] = nextafter(max([began, *bad]), INFINITE)
+        began = self.began["after"] = nextafter(max([began, *bad]), inf)
         before, healthy_time = self.before(), self.params["min_healthy_time"]
         worked = {a.member for a in self.during("before") if not a.problem}
 

@@ -90,9 +90,7 @@ def _make_room(params: Options, session: Session, plan: CountPlan) -> Data:
     )
 
 
-def apply_exactly(
-    session: Session, rule: CountRule, policy: Policy, rolls_back: bool = False
-) -> Data:
+def apply_exactly(session: Session, rule: CountRule, policy: Policy, rolls_back: bool) -> Data:
     """Lower and raise the counts of the last look. Every refusal comes before the first write."""
     room = len(layout_of(session).on_duty)
     plan = plan_counts(session, rule, count_members(session.last))

@@ -143,7 +143,7 @@ class Jars:
         )
         return [Finding("no_artifact", text % ", ".join(sorted(nowhere)))]
 
-    def provide(self, slices: Iterable[str] | None = None) -> list[Finding]:
+    def provide(self, slices: Iterable[str]) -> list[Finding]:
         """Copy what these slices need to where it is missing. Returns the refusal, if any."""
         return self.missing(self.complete(self.needed(slices)))
 
@@ -272,8 +272,8 @@ class Jars:
         for name, known in self.checksums(files).items():
             sha1 = facts[name]["sha1"]
             late = tuple(place for place, content in known.items() if content != sha1)
-            if late and self.not_taken(name, sha1, known):
-                raise refused(self.not_taken(name, sha1, known))
+            if late and (refusals := self.not_taken(name, sha1, known)):
+                raise refused(refusals)
             by_places.setdefault(late, []).append(name)
         for places, names in by_places.items():
             self._send(places, {name: files[name] for name in names}, facts)
@@ -323,7 +323,7 @@ class Jars:
             text = "A JAR cannot be written to a temporary file where the task runs: %s"
             raise AetherError("jar_disk", text % error) from None
 
-    def clean(self, slices: Collection[str], seconds: int, also: Collection[str] = ()) -> None:
+    def clean(self, slices: Collection[str], seconds: int, also: Collection[str]) -> None:
         """Remove other slices from the hosts, unless needed within ``seconds``, or saved."""
         needed = self.needed(slices).union(also)
         self._ask(self.folders, "clean_jars", needed=sorted(needed), seconds=seconds)
@@ -460,10 +460,6 @@ def _sha1_on_disk(file: Path) -> str:
     return sha1_of(file)
 
 
-def _content_of(jar: Jar) -> bytes:
-    return jar if isinstance(jar, bytes) else jar.read_bytes()
-
-
 def upload_again(session: Session, node: str) -> None:
     """After the start of a node, if the members ask the cluster's own repository first.
 
@@ -486,5 +482,6 @@ def upload_through(session: Session, node: str, artifact: str, jar: Jar) -> None
     """Put a JAR back into the memory of a node, unless it is too large. Raises EndpointTrouble."""
     size = len(jar) if isinstance(jar, bytes) else jar.stat().st_size
     if 0 < size < LARGEST_UPLOAD:
-        method, path, body = session.dialect.store(artifact, _content_of(jar))
+        content = jar if isinstance(jar, bytes) else jar.read_bytes()
+        method, path, body = session.dialect.store(artifact, content)
         session.client.write(session.endpoint_of(node), method, path, body, lambda: False)

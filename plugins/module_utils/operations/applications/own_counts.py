@@ -10,7 +10,7 @@ slice that aether_slice_instances leaves alone.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 
 from ...cluster.blueprints import Slice, default_minimum_of
@@ -24,21 +24,17 @@ from .released import read_documents
 
 def declared_slices(session: Session) -> dict[str, Slice]:
     """Return the slices of all blueprints. Without a kept file, a slice has the minimum 0."""
-    return {entry.artifact: entry for entry in _declared(session)}
-
-
-def _declared(session: Session) -> Iterator[Slice]:
-    """Called slices come first, because another blueprint may list them with more instances."""
     documents = read_documents(session)
     overrides = ask(session, session.dialect.overrides)
-    for document in documents:
-        yield from (Slice(artifact, 1, 1) for artifact in document.dependencies)
+    # Called slices come first, because another blueprint may list them with more instances.
+    slices = [Slice(called, 1, 1) for document in documents for called in document.dependencies]
     for document in documents:
         in_file = as_written(overrides, document.id)
         for artifact, count in document.slices.items():
             entry = in_file.get(artifact, Slice(artifact, count, 0))
             # A count that people have scaled down is only in the cluster's blueprint.
-            yield replace(entry, written_instances=min(count, entry.own_instances))
+            slices.append(replace(entry, written_instances=min(count, entry.own_instances)))
+    return {entry.artifact: entry for entry in slices}
 
 
 def fitted_counts(

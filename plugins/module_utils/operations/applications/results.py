@@ -24,7 +24,7 @@ def blueprint_result(
     session: Session,
     rollout: Rollout,
     remarks: Sequence[str],
-    head: str = "",
+    head: str,
     rolled_back: bool | None = None,
 ) -> Data:
     """``head``: the first sentence. A failure has none."""

@@ -40,8 +40,8 @@ def stock_of(
     session: Session,
     look: Look,
     hosts: Sequence[Host],
-    restarting: Collection[str] = (),
-    places: Sequence[str] = (),
+    restarting: Collection[str],
+    places: Sequence[str],
 ) -> Stock:
     """Look at the disks of ``hosts``. Changes nothing.
 

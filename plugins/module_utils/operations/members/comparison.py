@@ -211,12 +211,11 @@ def of_drop_ins(host: Host) -> Iterator[Finding]:
             if value and drop_in[name] not in ("", value):
                 settings.append(name.title())
         if settings:
-            text = "%s sets %s, which wins over the inventory. %s" % (
-                drop_in["path"],
-                " and ".join(settings),
-                REMOVE,
+            text = (
+                f"{drop_in['path']} sets {' and '.join(settings)}, which wins over the inventory."
+                f" {REMOVE} Options go into aether_java_options."
             )
-            yield Finding("overridden", text + " Options go into aether_java_options.", node=node)
+            yield Finding("overridden", text, node=node)
         # The inventory's file wins over Environment=, and loses against a later file.
         known = () if "EnvironmentFile" in drop_in["sets"] else wanted.environment
         names = [name for name in drop_in["environment"] if name not in known]

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 
 from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_for, wait_until
@@ -68,12 +68,7 @@ class HealthChecks:
             member, name = pending[0]
             return False, obstacle or f"The load balancer {name} does not use {member} yet."
 
-        purpose = f"Waiting for the load balancers to use {', '.join(expected)}."
-        waited = wait_until(
-            poll, LONGEST_WAIT, self.session.say, longest_pause=SOON, purpose=purpose
-        )
-        waited.met = not waited.last
-        return waited
+        return self._wait(poll, f"Waiting for the load balancers to use {', '.join(expected)}.")
 
     def wait_until_out(self, members: Collection[str]) -> Waited:
         """Wait until each balancer that checks these members has taken them out.
@@ -95,6 +90,10 @@ class HealthChecks:
             return True, ""
 
         purpose = f"Waiting for the load balancers to stop using {', '.join(members)}."
+        return self._wait(poll, purpose)
+
+    def _wait(self, poll: Callable[[], Polled], purpose: str) -> Waited:
+        """Wait until ``poll`` says True. If it also gives a sentence, it has given up."""
         waited = wait_until(
             poll, LONGEST_WAIT, self.session.say, longest_pause=SOON, purpose=purpose
         )

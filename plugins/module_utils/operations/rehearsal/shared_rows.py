@@ -52,19 +52,16 @@ def refuse_without_key(cluster: ScratchCluster) -> str:
 
 
 def write_threshold(cluster: ScratchCluster) -> str:
-    return _written(cluster.task(threshold, metric=METRIC, **LEVELS, **_write_options(cluster)))
+    return _write(cluster, threshold, metric=METRIC, **LEVELS)
 
 
 def write_settings(cluster: ScratchCluster) -> str:
-    return _written(cluster.task(settings, **SETTINGS, **_write_options(cluster)))
+    return _write(cluster, settings, **SETTINGS)
 
 
-def _write_options(cluster: ScratchCluster) -> Data:
+def _write(cluster: ScratchCluster, operation: object, **options: object) -> str:
     cluster.complete()
-    return {"timeout": SHOWS_AFTER}
-
-
-def _written(result: Data) -> str:
+    result = cluster.task(operation, timeout=SHOWS_AFTER, **options)
     expect(result["changed"], result["msg"])
     return str(result["msg"])
 

@@ -332,7 +332,6 @@ class Gathered:
         )
 
     def _row(self, node: str) -> tuple[str, ...]:
-        """What a member shows."""
         member, state = self.look.members[node], self.told.get(node)
         if state is None:
             return node, "-", "cannot be read" if member.answers else "does not answer", ""

@@ -40,7 +40,7 @@ from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits, held_slices, with_held_up_to
 from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
 from ...saving.held_since import with_holds_of
-from ...saving.state import summary, with_counts_up_to
+from ...saving.state import Kept, summary, with_counts_up_to
 from ...saving.tasks import Task
 from ..applications.count_plan import count_members, plan_counts
 from ..applications.jars import Jars, unlisted_members
@@ -356,16 +356,18 @@ class Restore:
             if node_of(key)[0] in self.session.members and key not in self.saved.left_out:
                 why = "configuration override %s: its node does not answer" % printable(key)
                 steps.insert(0, Step("override", key, value, why))
+        blueprints = [step.value for step in steps if step.kind == "blueprint"]
+        slices = {artifact for blueprint in blueprints for artifact in blueprint.artifacts}
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
-        refusals += self._too_few_instances(steps)
-        refusals += self._opened_routes(steps)
+        refusals += self._too_few_instances(blueprints)
+        refusals += self._opened_routes(slices)
         refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
             text = f"The API hides the value of %s. Give it in {named('aether_overrides')}."
             refusals.append(Finding("override", text % printable(key)))
-        refusals = refusals or self._complete_jars(steps)
+        refusals = refusals or self._complete_jars(slices)
         if refusals:
             raise refused(refusals)
         return steps
@@ -377,20 +379,16 @@ class Restore:
         together = too_many_settings({**present, **restored}, present, restored)
         return together or too_many_settings(self.params["overrides"], {})
 
-    def _too_few_instances(self, steps: Sequence[Step]) -> list[Finding]:
-        """Of the blueprints that these steps apply, if the cluster refuses one of them, too."""
-        dialect, blueprints = (
-            self.session.dialect,
-            [s.value for s in steps if s.kind == "blueprint"],
-        )
+    def _too_few_instances(self, blueprints: Sequence[Kept]) -> list[Finding]:
+        """Of the blueprints to apply, if the cluster refuses one of them, too."""
+        dialect = self.session.dialect
         found = too_few_instances(replace(self.saved.state, blueprints=tuple(blueprints)), dialect)
         texts = (self.saved.text(blueprint.id) for blueprint in blueprints)
         is_refused = found and any(ask(self.session, dialect.validate, text)[0] for text in texts)
         return found if is_refused else []
 
-    def _opened_routes(self, steps: Sequence[Step]) -> list[Finding]:
+    def _opened_routes(self, slices: set[str]) -> list[Finding]:
         """Refuse slices with protected routes that everybody could use in this cluster."""
-        slices = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
         members = public_members(self.session) if slices else []
         if not members:
             return []
@@ -407,13 +405,12 @@ class Restore:
         unread = () if is_own_state else slices - manifests.keys()
         return opened_by_slices(to_protect(self.session, routes), members, unread)
 
-    def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
+    def _complete_jars(self, slices: set[str]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""
-        slices = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
         if self.session.disks is None or not slices:
             return []
-        if unlisted_members(self.session):
-            return unlisted_members(self.session)
+        if refusals := unlisted_members(self.session):
+            return refusals
         jars, running = Jars(self.session, self.session.last), set(self.now.state.names()) - slices
         jars.store_all({a: path for a, path in self.saved.jars.items() if a not in running})
         return [replace(refusal, code="artifact") for refusal in jars.provide(slices)]

@@ -49,7 +49,6 @@ def run(params: Options, session: Session) -> Data:
             newer=newer,
             difference=differs.sentences(),
             phase=restart_journal.phase_of(before.path),
-            downtime_seconds=None,
         )
         if newer and params["refuse_newer"]:
             text = (

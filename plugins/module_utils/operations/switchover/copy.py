@@ -10,7 +10,7 @@ With ``[backup]``, a new cluster of 1.0.0-rc4 first restores what it had when it
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 
 from ...api.client import Write
@@ -50,9 +50,7 @@ def clear(params: Options, session: Session) -> Data:
         names = printable(", ".join([*left, *sorted(running)]))
         return not names, f"{group} still has {names}"
 
-    waited = session.wait(is_empty, EMPTY_WITHIN, longest_pause=SOON)
-    if not waited.met:
-        raise _outdated(f"{waited.last}.")
+    _require_within(session, is_empty, EMPTY_WITHIN)
     tasks = pauses.read_tasks(session) or {}
     pauses.resume(session, [task for task, is_paused in tasks.items() if is_paused])
     return {"msg": f"{group} is empty."}
@@ -67,9 +65,7 @@ def match(params: Options, session: Session) -> Data:
         strays = not_from(params["source_state"], read_fingerprint(session))
         return not strays, f"{expected.group} differs from the source in: {', '.join(strays)}"
 
-    waited = session.wait(is_equal, EQUAL_WITHIN, longest_pause=SOON)
-    if not waited.met:
-        raise _outdated(f"{waited.last}.")
+    _require_within(session, is_equal, EQUAL_WITHIN)
     return {"msg": f"{expected.group} has the state of the source."}
 
 
@@ -95,6 +91,8 @@ def _is_gone(session: Session, name: str) -> bool:
     return name not in dict(_removals(session))
 
 
-def _outdated(sentence: str) -> AetherError:
-    advice = "If it has [backup], give it an empty repository."
-    return AetherError("not_proven", f"{sentence} {advice}")
+def _require_within(session: Session, poll: Callable[[], Polled], timeout: float) -> None:
+    waited = session.wait(poll, timeout, longest_pause=SOON)
+    if not waited.met:
+        advice = "If it has [backup], give it an empty repository."
+        raise AetherError("not_proven", f"{waited.last}. {advice}")
