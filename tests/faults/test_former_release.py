@@ -33,6 +33,7 @@ NO_FILTER = (
     "n1, n2, n3: the packet filter is missing or was changed, so strangers may reach the management"
     " port and the cluster ports"
 )
+UNHELD = "Aether's autoscaler may lower the count of cart"  # only on the April builds
 
 
 def proxies(name):
@@ -95,7 +96,8 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
 
         lab.more, before = {}, [lab.started(host) for host in THREE]
         shown = lab.play("status", THREE).text
-        assert "3 of 3 healthy" in shown and findings(shown) == [NO_FILTER, FORMER_UNIT], shown
+        assert "3 of 3 healthy" in shown, shown
+        assert findings(shown) == [NO_FILTER, UNHELD, FORMER_UNIT], shown
         lab.play("site", THREE)
         assert [lab.started(host) for host in THREE] == before
         with lab.witness() as witness:
@@ -123,7 +125,7 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
             if play == "status":
-                assert findings(shown) == [NO_FILTER, FORMER_UNIT], shown
+                assert findings(shown) == [NO_FILTER, UNHELD, FORMER_UNIT], shown
             else:
                 assert "Needs attention" not in shown, shown
         assert "updated the keepers of n1, n2, n3" in shown
@@ -156,11 +158,12 @@ def test_a_recent_cluster_shows_no_drift_and_its_state_is_restored(tmp_path, com
         before = [lab.started(host) for host in THREE]
 
         lab.more = {}
+        left_to_site = [NO_FILTER, UNHELD] if generation == "april" else [NO_FILTER]
         for play in ("status", "site"):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
             assert not re.search(r"not_applied|not compared", shown), shown
-            assert findings(shown) == ([NO_FILTER] if play == "status" else []), shown
+            assert findings(shown) == (left_to_site if play == "status" else []), shown
         lab.play("undeploy", THREE, given={"aether_blueprint": "org.example:shop:1.0.0"})
         lab.play("restore_state", THREE, given=state)
         assert lab.serves(THREE)

@@ -68,6 +68,8 @@ def test_a_copy_of_a_member_is_cleaned_and_added(lab):
 
 
 def test_a_removed_host_that_returns_is_named(lab):
+    """Only without the packet filter can it connect again. test_firewall.py has the other case."""
+    lab.variables["aether_firewall"] = False
     lab.pool.kill("n4")
     removal = lab.play("remove_node", FIVE, aether_remove="n4,n5", aether_remove_dead=True)
     assert "removed n4, n5" in removal.text and "lost_host" not in removal.text, removal.tail()

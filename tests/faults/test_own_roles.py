@@ -190,7 +190,9 @@ def test_a_closed_window_ends_well(lab):
 def test_service_writes_files_and_starts_nothing(lab):
     before = started(lab)
     result = lab.play(saved(lab, example_of("aether_service")), [*THREE, "n4"])
-    assert [host for host, counts in result.recap.items() if counts["changed"]] == ["n4"]
+    of_members = {done.rpartition(": ")[0] for done in result.changes if not done.endswith(": n4")}
+    assert of_members == {ROLES + "service : Close the ports to strangers"}  # they admit n4
+    assert result.recap["n4"]["changed"]
     assert "--node-id=n4" in lab.pool.exec("n4", "systemctl", "cat", "aether").stdout
     assert (started(lab), lab.runs("n4"), lab.enabled("n4")) == (before, False, False)
 

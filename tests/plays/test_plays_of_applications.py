@@ -149,6 +149,7 @@ def test_messages_flow_after_a_new_version_and_after_a_rollback(lab):
     for host in MEMBERS:
         lab.switch_now(host, app_errors="tags:1.2.0")
     given = {"aether_blueprint": "blog.toml", "aether_check_path": "/tags"}
+    given["aether_deploy_allow"] = "lost_messages"
     ports = [f"{lab.ips[host]}:8070" for host in MEMBERS]
     for version, succeeds in (("1.1.0", True), ("1.2.0", False)):
         blog.write_jar(lab.folder, "tags", version)
