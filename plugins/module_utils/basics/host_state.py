@@ -47,7 +47,6 @@ class HostState:
     masked: Sequence[str] = ()
     keeper_disabled: bool = False
     fenced: bool = False  # replaced by a node on another host, so it must not start
-    reload_needed: bool = False
     has_secrets: bool = False
     node_id: str = ""
     peers: Sequence[str] = ()  # of the unit, which count from the next start

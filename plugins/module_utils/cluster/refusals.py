@@ -249,7 +249,9 @@ def _unknown_names(cluster: Situation) -> list[str]:
     }
     if want.phase:  # the interrupted full restart may have written the new peer lists
         known.update(want.gone)
-    return [node for node in (*want.remove, *want.only) if node not in known]
+    # A member that was declared dead may have left the peer lists in an interrupted replacement.
+    replaced = [want.replace] if want.replace and want.replace not in want.gone else []
+    return [node for node in (*want.remove, *want.only, *replaced) if node not in known]
 
 
 def wrong_names(cluster: Situation) -> list[Finding]:
@@ -260,7 +262,7 @@ def wrong_names(cluster: Situation) -> list[Finding]:
         no_name="" if is_named else NAMES[want.change],
         all=not cluster.staying,
     )
-    if replaces and is_named and want.replace not in want.gone:
+    if replaces and not refusals and want.replace not in want.gone:
         refusals += _not_fenced(cluster)
     return refusals
 

@@ -177,7 +177,6 @@ def inspect_host(module: Any) -> HostState:
         enabled=unit["UnitFileState"] == "enabled",
         masked=list(filter(is_masked, [service, *keeper_services])),
         keeper_disabled=any(map(_is_disabled, keeper_services)),
-        reload_needed=unit["NeedDaemonReload"] == "yes",
         has_secrets=bool(secret_files(service)),
         peers=peers_of(command),
         node_id=node_id_of(command),

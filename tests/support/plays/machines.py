@@ -10,12 +10,15 @@ unit on a machine, and the inventory only claims which machine has which.
 
 from __future__ import annotations
 
+import math
 import re
 from collections import defaultdict
 from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import NamedTuple
+from unittest import mock
 
+import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.identity import (
@@ -32,6 +35,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     identity_of,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.firewall.findings import OUTDATED
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
@@ -44,6 +48,10 @@ from support.plays.simulated_plays import CHANGES, VARIABLES
 
 NEWER = "fedcba987654"
 JAR = {"name": "1.0.0-alpha", "generation": "alpha", "is_later": False}
+
+
+class Interrupted(BaseException):
+    """As Ctrl-C, which lets no task clean up."""
 
 
 class Entry(NamedTuple):
@@ -84,6 +92,7 @@ class Machines:
         self.outside = {}
         self.machines = defaultdict(Machine, {name: Machine(name) for name in names})
         self.touched = []
+        self.interrupted = None  # a command, and how many steps it has made
 
     def new_machine(self):
         name = f"n{len(self.machines) + 1}"
@@ -138,6 +147,8 @@ class AprilMachines(Machines, ReadmePlays):
         self.ports = None
         self.is_graceful = size == 3
         self.wanted_release = RELEASE
+        self._steps_left = math.inf
+        self._is_status = False  # only that playbook compares the packet filters
         super().__init__(folder, patches, size, heap_mb=2048)
         for machine in self.machines.values():
             machine.peers = [self._peer(entry) for entry in self.inventory.values()]
@@ -167,7 +178,8 @@ class AprilMachines(Machines, ReadmePlays):
     def status(self):
         self._begin(False)
         options = {"gather": ["members"], "slice_instances": self.share}
-        return self.task(info, compare=True, hosts=self.hosts(), **options)
+        with mock.patch.object(self, "_is_status", True):
+            return self.task(info, compare=True, hosts=self.hosts(), **options)
 
     def run(self, command, dry=False):
         """Return the last lines. Raises AetherError."""
@@ -184,6 +196,14 @@ class AprilMachines(Machines, ReadmePlays):
             if NEWER not in (machine.release for machine in self.machines.values()):
                 self.wanted_release = RELEASE
 
+    def interrupt(self, command, steps):
+        """End the command after so many steps. After the last one, it has not verified anything."""
+        self._steps_left = steps
+        with pytest.raises(Interrupted):
+            self.run(command)
+        self._steps_left = math.inf
+        self.interrupted = command, steps
+
     def last_plan(self):
         return self.last.results.get("aether__plan", {}).get("msg", "")
 
@@ -197,7 +217,7 @@ class AprilMachines(Machines, ReadmePlays):
         ]
         entries = sorted(self.entries.values())
         dead = [entry.id for entry in entries if self.machines[entry.machine].is_dead]
-        return *units, *entries, *dead, *self.outside.items()
+        return *units, *entries, *dead, *self.outside.items(), self.interrupted
 
     def planned(self, command):
         """Return what a command would do, after its dry run."""
@@ -227,6 +247,12 @@ class AprilMachines(Machines, ReadmePlays):
     def _begin(self, is_dry):
         super()._begin(is_dry)
         self.last.results["aether_graceful"] = self.is_graceful
+
+    def _step(self, step):
+        super()._step(step)
+        self._steps_left -= 1
+        if not self._steps_left:
+            raise Interrupted
 
     def _peer(self, entry):
         return f"{entry.id}:{self.address(entry.machine)}"
@@ -259,6 +285,8 @@ class AprilMachines(Machines, ReadmePlays):
         seen.update(written, node_id=machine.id)
         seen.update(release=machine.release, jar_releases={"current": JAR}, has_drains=True)
         seen["running_jar"] = seen["running_jar"].replace(RELEASE, machine.release)
+        admits_others = not set(machine.peers) <= set(map(self._peer, self.inventory.values()))
+        facts["filter_problem"] = OUTDATED if admits_others and self._is_status else ""
         return {**facts, "seen": seen, "wanted": wanted, "installed_id": machine.id}
 
     def _with_old_host(self, dry, options):

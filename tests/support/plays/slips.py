@@ -7,11 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from support.plays.machines import Entry
 
 RUNS, STOPPED, DEAD = "runs", "stopped", "dead"
+WITHOUT_NAMES = ("status", "site", "deploy", "rolling_restart", "upgrade", "add_node")
 
 
 def unchanged(plays, concerned):
@@ -53,20 +54,41 @@ def new_id(plays, concerned):
     plays.inventory[concerned[0]] = Entry(concerned[0], "x1")
 
 
+def other_new_host(plays, _concerned):
+    """The second of two hosts that were added gives way to a third."""
+    del plays.inventory["n5"]
+    added(plays, ["n5"])
+
+
+def lost_new_host(plays, concerned):
+    """The same, because that host has died."""
+    if plays.runs("n5"):
+        plays.stop("n5", dies=True)
+    plays.machines["n5"].is_dead = True
+    other_new_host(plays, concerned)
+
+
 @dataclass(frozen=True)
 class Slip:
     """``edit`` concerns the last ``count`` members, whose nodes are in ``state``.
 
     No node runs on a host that is added. There ``state`` is that of the last member.
+    ``by_host``: no host is named like its member, and the commands have the names of the hosts.
     """
 
     size: int
     edit: Callable
     count: int
     state: str
+    by_host: bool = False
+    earlier = ""  # see Interruption
 
     def __str__(self):
-        return f"{self.size}-{self.edit.__name__}{self.count}-{self.state}"
+        name = f"{self.size}-{self.edit.__name__}{self.count}-{self.state}"
+        return f"{name}-by_host" if self.by_host else name
+
+    def host_of(self, member):
+        return member.replace("n", "host") if self.by_host else member
 
     @property
     def members(self):
@@ -75,6 +97,11 @@ class Slip:
     @property
     def concerned(self):
         return self.members[-self.count :]
+
+    @property
+    def edited(self):
+        """The members whose entries are wrong."""
+        return self.concerned
 
     @property
     def is_rare(self):
@@ -92,15 +119,23 @@ class Slip:
         if self.down:
             plays.stop(*self.down, dies=self.state == DEAD)
         self.edit(plays, self.concerned)
+        plays.inventory = {self.host_of(name): entry for name, entry in plays.inventory.items()}
 
     def commands(self):
         """Each playbook, with and without the options that a hurried reader would add.
 
         A missing name is refused whatever the edit is. Only a change by one member is even.
         """
-        ids = ",".join(self.concerned)
+        names = [self.host_of(member) for member in self.concerned]
+        ids = ",".join(names)
         remove = f"remove_node -e aether_remove={ids}"
-        replace = f"replace_node -e aether_replace={self.concerned[-1]}"
+        replace = f"replace_node -e aether_replace={names[-1]}"
+        naming = [
+            *(remove, f"{remove} -e aether_remove_dead=true"),
+            *(replace, f"{replace} -e aether_confirm_dead={ids}"),
+        ]
+        if self.by_host:
+            return naming
         without_names = ("remove_node", "replace_node") if self.edit is unchanged else ()
         allowing_even = [
             "add_node -e aether_allow_even=true",
@@ -109,10 +144,49 @@ class Slip:
         return [
             *without_names,
             *(allowing_even if self.count == 1 else ()),
-            *("status", "site", "deploy", "rolling_restart", "upgrade", "add_node"),
-            *(remove, f"{remove} -e aether_remove_dead=true"),
-            *(replace, f"{replace} -e aether_confirm_dead={ids}"),
+            *WITHOUT_NAMES,
+            *naming,
         ]
+
+
+@dataclass(frozen=True)
+class Interruption(Slip):
+    """After the edit, the command ``earlier`` has made so many ``steps``, and has then ended.
+
+    ``then``: a further edit, which gives that command other members.
+    """
+
+    earlier: str = ""
+    steps: int = 0
+    then: Callable = unchanged
+
+    def __str__(self):
+        return f"{self.size}-{self.earlier.split()[0]}-{self.steps}_steps-{self.then.__name__}"
+
+    @property
+    def edited(self):
+        return ["n5"]
+
+    @property
+    def down(self):
+        return [*self.members, *self.edited]  # any of them may be the cause of a refusal
+
+    def make(self, plays):
+        if self.state == DEAD:
+            plays.stop(*self.concerned, dies=True)
+        self.edit(plays, self.concerned)
+        plays.interrupt(self.earlier, self.steps)
+        self.then(plays, self.concerned)
+
+    def commands(self):
+        if self.then is not unchanged:
+            return ["status", self.earlier]
+        last_two = f"remove_node -e aether_remove={','.join(sorted(self.members)[-2:])}"
+        others = [
+            "remove_node -e aether_remove=n2,n3",
+            "replace_node -e aether_replace=n2 -e aether_confirm_dead=n2",
+        ]
+        return list(dict.fromkeys([self.earlier, *WITHOUT_NAMES, last_two, *others]))
 
 
 EDITS = [
@@ -125,4 +199,25 @@ SLIPS = [
     for size in (3, 5)
     for edit, count in EDITS
     for state in (RUNS, STOPPED, DEAD)
+]
+BY_HOST = [replace(slip, by_host=True) for slip in SLIPS]
+# Each with the number of steps that its plan has.
+CHANGES = [
+    Interruption(3, added, 2, RUNS, earlier="add_node", steps=6),
+    Interruption(3, added, 2, RUNS, earlier="add_node", steps=6, then=other_new_host),
+    Interruption(3, added, 2, RUNS, earlier="add_node", steps=6, then=lost_new_host),
+    Interruption(5, unchanged, 2, RUNS, earlier="remove_node -e aether_remove=n4,n5", steps=5),
+    Interruption(3, unchanged, 1, RUNS, earlier="rolling_restart", steps=3),
+    Interruption(3, unchanged, 1, RUNS, earlier="upgrade", steps=3),
+    Interruption(
+        3,
+        new_address,
+        1,
+        DEAD,
+        earlier="replace_node -e aether_replace=n3 -e aether_confirm_dead=n3",
+        steps=3,
+    ),
+]
+INTERRUPTIONS = [
+    replace(change, steps=done) for change in CHANGES for done in range(1, change.steps + 1)
 ]

@@ -167,7 +167,8 @@ def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     if not (new or plan_changes(look, removing).refusals):
         return removal(dead)
     if new and _takes_new_id(look):
-        return replacement(dead, new, needs_old_ids=False)
+        running = [view.id for view in look.answering]
+        return replacement(dead, new, needs_old_ids=False, running=running)
     unused = [node for node in new if not look.members[node].answers]  # a node keeps its id
     return replacement(dead, unused, needs_old_ids=True)
 

@@ -370,7 +370,7 @@ class NodeChange:
             return "The cluster has no majority now. Run site."
         is_waiting = record and record.phase not in (DONE, ROLLED_BACK)
         when = " from %s on, at the latest" % utc(record.ends) if record and is_waiting else ""
-        text = "The cluster runs without %s. Fix the cause, and run site to bring it back%s. Or %s"
+        text = "The cluster runs without %s. Fix the cause, and run site to bring it back%s. %s"
         return text % (self.name, when, ANEW)
 
     def check_record(self) -> None:

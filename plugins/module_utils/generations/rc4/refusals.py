@@ -21,7 +21,7 @@ REFUSALS = {
     ),
     "replacing": (
         "The cluster replaces %s by %s, and takes no other replacement before that ends, at %s at"
-        " the latest. Run the same playbook again then. Or " + ANEW
+        " the latest. Run the same playbook again then. " + ANEW
     ),
     "cannot_replace": "The cluster cannot replace a member: %s. " + ANEW,
     "one_replacement": (

@@ -24,7 +24,7 @@ from ..session import Session
 from ..status.attention import by_play, with_plays
 from .addresses import former_addresses
 from .hung_nodes import with_causes
-from .identities import misleading_codes, wrong_identities
+from .identities import identity_of, misleading_codes, wrong_identities
 from .old_nodes import OF_OLD_NODES, ask_former_addresses, running_elsewhere, running_twice
 
 # What is left of these refusals beside the advice, which says the rest again.
@@ -70,7 +70,9 @@ def hosts_for_ids(look: Look, want: Want, hosts: Sequence[Host]) -> list[Finding
     """Refuse options that name a member by its host. A new host may be named like an old id."""
     listed = {peer.partition(":")[0] for host in hosts for peer in host.state.peers}
     known_ids = {*look.ids, *look.absent, *listed, *(host.installed_id for host in hosts)}
-    id_of = {host.host: host.id for host in hosts if host.host and host.host not in known_ids}
+    # Where the unit has another id, that of the inventory may be the mistake.
+    certain = [host for host in hosts if host.host and not identity_of(host).differs]
+    id_of = {host.host: host.id for host in certain if host.host not in known_ids}
     if not (listed or look.answering):  # the old ids are unknown
         return []
     options = {
@@ -107,31 +109,40 @@ def _with_advice(
     if not asking:
         return list(refusals)
     *earlier, last = asking
-    advice = _advice_of_status(session, look, want, hosts, last.code)
-    if not advice:
+    others = [refusal for refusal in refusals if refusal not in asking]
+    to_fix = _findings_of_status(session, look, want, hosts)
+    if not to_fix:
         return list(refusals)
-    first, *alternatives = advice
+    said = {refusal.code for refusal in others}
+    unsaid = [finding for finding in to_fix if finding.play or finding.code not in said]
+    if not unsaid:
+        return [*others, *(replace(refusal, remedy="") for refusal in asking)]
+    first, *alternatives = _as_remedies(unsaid, last.code, session.params["command"])
     problem = BESIDE_ADVICE.get(last.code, last.problem)
     return [
-        *(refusal for refusal in refusals if refusal not in asking),
+        *others,
         *(replace(refusal, remedy="") for refusal in earlier),
         replace(last, problem=problem, remedy=first.remedy, commands=first.commands),
         *alternatives,
     ]
 
 
-def _advice_of_status(
-    session: Session, look: Look, want: Want, hosts: Sequence[Host], code: str
+def _findings_of_status(
+    session: Session, look: Look, want: Want, hosts: Sequence[Host]
 ) -> list[Finding]:
-    """Return what it says of the members, as one finding with this code for each command."""
+    """Return what it says of the members."""
     moved = sorted({node for host in hosts for node in former_addresses(host, hosts)})
     look = with_causes(replace(look, moved=moved), hosts, {})
     hosts_up = {*want.limited, *(host.id for host in hosts if host.state.current_jar)}
     to_fix = session.generation.advice.of_members(look, (), hosts_up)
-    advised = with_plays(to_fix, session.generation.name, in_standby=False)
+    return with_plays(to_fix, session.generation.name, in_standby=False)
+
+
+def _as_remedies(advised: Sequence[Finding], code: str, start: str) -> list[Finding]:
+    """Make one finding with this code for each play. ``start``: of its command."""
     findings = []
     for play, causes in by_play(advised).items():
         commands = [command for cause in causes for command in cause.commands]
-        commands += [command_for(play, session.params["command"])] if play else []
+        commands += [command_for(play, start)] if play else []
         findings.append(Finding(code, "", remedy=in_words(causes), commands=tuple(commands)))
     return findings

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from ...basics.findings import Finding
 from ...cluster.look import Look
@@ -21,8 +21,17 @@ ON_NEW_HOSTS = (
     " that the old node never starts again: its host is gone for good, or you have run 'systemctl"
     " disable --now aether aether-keeper' there."
 )
-# These findings follow from a replacement that is due, and their playbooks would refuse.
-BEFORE_A_REPLACEMENT = ("former_address", "former_addresses")
+# The inventory and the peer lists differ. The playbook that ends this also renews the filters.
+OTHER_MEMBERS = {
+    *("not_added", "not_in_inventory", "not_removed", "not_replaced", "still_alive", "id_changed"),
+    *("outdated_node", "lost_hosts", "lost_members", "lost_for_good", "foreign", "wrong_id"),
+}
+# Finding -> those that cause it. Its own playbook would refuse beside them.
+CAUSES = {
+    "former_address": {"not_replaced"},
+    "former_addresses": {"not_replaced"},
+    "firewall": OTHER_MEMBERS,
+}
 
 
 def outdated_inventory(running: Sequence[str]) -> Finding:
@@ -42,11 +51,16 @@ def removal(dead: Sequence[str]) -> Finding:
     return flagged("not_removed", sentence, nodes=",".join(dead))
 
 
-def replacement(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) -> Finding:
-    """Advise to replace members that the inventory lacks. ``new``: hosts that are no members."""
+def replacement(
+    dead: Sequence[str], new: Sequence[str], needs_old_ids: bool, running: Collection[str] = ()
+) -> Finding:
+    """Advise to replace members that the inventory lacks.
+
+    ``new``: hosts that are no members. Those that are ``running`` are joining, and must stay.
+    """
     sentences = [
         GONE % ", ".join(dead),
-        _if_it_returns(new),
+        _if_it_returns([host for host in new if host not in running]),
         "Otherwise replace the member.",
         *_successors(dead, new, needs_old_ids),
     ]
@@ -86,9 +100,9 @@ def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> Find
 
 
 def without_effects(to_fix: Sequence[Finding]) -> list[Finding]:
-    """Leave out what a replacement fixes, too."""
-    is_due = any(entry.code == "not_replaced" for entry in to_fix)
-    return [entry for entry in to_fix if not (is_due and entry.code in BEFORE_A_REPLACEMENT)]
+    """Leave out each finding whose cause is shown."""
+    shown = {entry.code for entry in to_fix}
+    return [entry for entry in to_fix if shown.isdisjoint(CAUSES.get(entry.code, ()))]
 
 
 def _replacing(dead: Sequence[str], sentence: str) -> Finding:

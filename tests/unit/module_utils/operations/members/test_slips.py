@@ -10,11 +10,14 @@
 4. Doing what it says leads to a healthy cluster that matches the inventory, within three commands.
    No edit costs the cluster a member, and each option that a refusal offers helps.
 
-On 1.0.0-rc4, the first three hold.
+On 1.0.0-rc4, the first three hold. Of the slips with names of hosts and of interrupted commands,
+only a sample runs without the mark ``slow``. AETHER_SLIPS_SEED chooses another one.
 """
 
 from __future__ import annotations
 
+import os
+import random
 import re
 from contextlib import closing
 from functools import partial
@@ -23,11 +26,12 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from support.plays.machines import AprilMachines, Rc4Machines, refusal_of
 from support.plays.operators import IDS, Operator
-from support.plays.slips import DEAD, RUNS, SLIPS, Slip, new_address
+from support.plays.slips import BY_HOST, DEAD, INTERRUPTIONS, RUNS, SLIPS, Slip, new_address
 
 pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_retries")]
 
 MOST_COMMANDS = 3
+HOST_NAME = re.compile(r"\bhost\d")
 # What a message can say of members -> whether that is true of one.
 STATEMENTS = {
     rf"[Tt]he inventory lacks {IDS}": lambda plays, node: node not in plays.entries,
@@ -36,7 +40,7 @@ STATEMENTS = {
     rf"{IDS}:? (?:still runs|runs|is still connected)": lambda plays, node: runs(plays, node),
     rf"{IDS} (?:is|are) unreachable": lambda plays, node: host_of(plays, node).is_dead,
     rf"{IDS}: the inventory has a new host": lambda plays, node: not host_of(plays, node).id,
-    rf"{IDS} is (?:new|in the inventory and not)": lambda plays, node: not runs(plays, node),
+    rf"{IDS} is (?:new|in the inventory and not)": lambda plays, node: is_new(plays, node),
 }
 # These are about the command alone, or about all members.
 WITHOUT_MEMBER = {"no_name", "no_cluster"}
@@ -44,6 +48,14 @@ WITHOUT_MEMBER = {"no_name", "no_cluster"}
 
 def runs(plays, node):
     return node in plays.running_ids()
+
+
+def is_new(plays, node):
+    """After an interruption, a node may run that only some peer lists have."""
+    if not (plays.interrupted and runs(plays, node)):
+        return not runs(plays, node)
+    lists = [machine.peers for machine in plays.machines.values() if machine.id]
+    return any(all(not peer.startswith(f"{node}:") for peer in peers) for peers in lists)
 
 
 def host_of(plays, node):
@@ -79,6 +91,7 @@ def verdict(plays, command):
 
 def check_cause(plays, slip, refusal):
     causes = {*slip.concerned, *slip.down, *plays.entries.keys() - slip.members}
+    causes |= set(map(slip.host_of, causes))
     is_named = causes.intersection(re.findall(r"\w+", refusal.message))
     assert is_named or codes_of(refusal) <= WITHOUT_MEMBER, f"No cause: {refusal.message}"
 
@@ -165,20 +178,25 @@ def commands_until_healthy(table, slip, operator, command, left):
             return 0
         check_statements(plays, " ".join(entry["sentence"] for entry in status["attention"]))
         print(f"status: {status['attention']}")
-        advised = operator.follow_status(status["attention"])
+        advised = operator.follow_findings(status["attention"], command)
     elif refusal := verdict(plays, command):
         print(f"{command}: {refusal.message}")
         if left == MOST_COMMANDS:
             check_cause(plays, slip, refusal)
             check_options(plays, slip, command, refusal)
-        advised = operator.follow(refusal.message, command)
-        left += codes_of(refusal) == {"no_name"}  # the command was not complete yet
+        advised = operator.follow(refusal, command)
+        # Until it has the ids of its members, a command is not complete.
+        left += codes_of(refusal) == {"no_name"} or _corrects_names(command, advised)
     else:
         print(f"{command}: accepted")
         return commands_after_success(table, slip, operator, command, left)
     assert plays.running_ids() == running, "The advice has cost a member."
     follow = partial(commands_until_healthy, table, slip, operator, advised, left - 1)
     return 1 + table.once((str(slip), advised), follow, left - 1)
+
+
+def _corrects_names(command, advised):
+    return bool(HOST_NAME.search(command)) and not HOST_NAME.search(advised)
 
 
 def commands_after_success(table, slip, operator, command, left):
@@ -191,10 +209,17 @@ def commands_after_success(table, slip, operator, command, left):
     return table.once(table.plays.planned(command), carry_out, left)
 
 
-def cases(without=()):
+def sampled_slips():
+    chance = random.Random(int(os.environ.get("AETHER_SLIPS_SEED", "1")))
+    usual = [slip for slip in SLIPS if not slip.is_rare]
+    return {*usual, *chance.sample(BY_HOST, 6), *chance.sample(INTERRUPTIONS, 2)}
+
+
+def cases(slips, without=()):
+    sample = sampled_slips()
     return [
-        pytest.param(slip, command, marks=[pytest.mark.slow] if slip.is_rare else [])
-        for slip in SLIPS
+        pytest.param(slip, command, marks=[] if slip in sample else [pytest.mark.slow])
+        for slip in slips
         for command in slip.commands()
         if command not in without
     ]
@@ -204,15 +229,20 @@ def name_of(value):
     return str(value).replace(" -e aether_", " ")
 
 
-@pytest.mark.parametrize(("slip", "command"), cases(), ids=name_of)
+@pytest.mark.parametrize(
+    ("slip", "command"), cases([*SLIPS, *BY_HOST, *INTERRUPTIONS]), ids=name_of
+)
 def test_the_advice_leads_to_a_healthy_cluster(tables, slip, command):
     table = tables[0]
     plays = table.after(slip)
     commands_until_healthy(table, slip, Operator(plays, slip), command, MOST_COMMANDS)
 
 
-# Rc4Machines has no disks for a deployment, and ``status`` changes nothing.
-@pytest.mark.parametrize(("slip", "command"), cases(without=("deploy", "status")), ids=name_of)
+# Rc4Machines has no disks for a deployment, ``status`` changes nothing, and Site runs a
+# command to its end.
+@pytest.mark.parametrize(
+    ("slip", "command"), cases([*SLIPS, *BY_HOST], without=("deploy", "status")), ids=name_of
+)
 def test_a_slip_does_no_harm_on_rc4(tables, slip, command):
     table = tables[1]
     plays = table.after(slip)

@@ -198,7 +198,7 @@ def test_a_table_that_cannot_be_read_is_no_success(monkeypatch):
 
     with routed_cluster(3, {"cart": 3}) as cluster:
         monkeypatch.setattr(api.v1, "route_table", unreadable)
-        with pytest.raises(AetherError, match="The routes of n1 cannot be read"):
+        with pytest.raises(AetherError, match="The routes of n1, n2, n3 cannot be read"):
             change(cluster, artifact=artifact("cart"), instances=1)
         assert counts(cluster, "cart") == [3]
 

@@ -377,7 +377,7 @@ def test_what_the_events_of_a_member_prove(story, is_lost):
 def test_events_that_cannot_be_read_are_no_success(monkeypatch):
     with shop(3, {"cart": 3, "mail": 3}) as cluster:
         monkeypatch.setattr(unloading.v1, "EVENTS", "/api/nothing")
-        with pytest.raises(AetherError, match="The subscriptions on n1 cannot be checked"):
+        with pytest.raises(AetherError, match="The subscriptions on n1, n2, n3 cannot be checked"):
             run(repair, cluster)
 
 
