@@ -171,6 +171,7 @@ def commands_until_healthy(table, slip, operator, command, left):
     plays = table.plays
     assert left >= 0, f"'{command}' is one command too many."
     running = plays.running_ids()
+    counted = 1
     if command == "status":
         status = plays.status()
         if not status["attention"]:
@@ -186,13 +187,14 @@ def commands_until_healthy(table, slip, operator, command, left):
             check_options(plays, slip, command, refusal)
         advised = operator.follow(refusal, command)
         # Until it has the ids of its members, a command is not complete.
-        left += codes_of(refusal) == {"no_name"} or _corrects_names(command, advised)
+        if codes_of(refusal) == {"no_name"} or _corrects_names(command, advised):
+            counted = 0
     else:
         print(f"{command}: accepted")
         return commands_after_success(table, slip, operator, command, left)
     assert plays.running_ids() == running, "The advice has cost a member."
-    follow = partial(commands_until_healthy, table, slip, operator, advised, left - 1)
-    return 1 + table.once((str(slip), advised), follow, left - 1)
+    follow = partial(commands_until_healthy, table, slip, operator, advised, left - counted)
+    return counted + table.once((str(slip), advised), follow, left - counted)
 
 
 def _corrects_names(command, advised):
