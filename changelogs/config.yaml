@@ -16,11 +16,11 @@ prelude_section_title: Release Summary
 sanitize_changelog: true
 sections:
   - [major_changes, Major Changes]
-  - [minor_changes, Minor Changes]
   - [breaking_changes, Breaking Changes / Porting Guide]
   - [deprecated_features, Deprecated Features]
   - [removed_features, Removed Features (previously deprecated)]
   - [security_fixes, Security Fixes]
+  - [minor_changes, Minor Changes]
   - [bugfixes, Bugfixes]
   - [known_issues, Known Issues]
 trivial_section_name: trivial

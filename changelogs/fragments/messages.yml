@@ -14,6 +14,11 @@ bugfixes:
     the node id to use. ``add_node`` says when it finds no new host, ``capacity`` prints a removal
     that is accepted, and ``restore_state`` names the newest state in a folder of several.
   - >-
+    An unknown name in ``aether_replace`` is refused as such, and no longer with the advice to declare it dead.
+    After an interrupted growth, no advice takes a node out of the inventory that has begun to join.
+  - >-
+    A value in a message is no longer rewritten when it looks like the name of an option.
+  - >-
     A variable in capitals or with hyphens gets a warning, and a vaulted variable without its
     password is named. With ``use_proxy``, a dead proxy is no longer taken for dead nodes.
   - >-
