@@ -60,6 +60,6 @@ def sync(folder: str | Path) -> None:
 
 def read_json(path: str) -> Data:
     """Empty if the file is missing or damaged."""
-    with suppress(OSError, TypeError, ValueError):
+    with suppress(OSError, RecursionError, TypeError, ValueError):
         return dict(json.loads(Path(path).read_bytes()))
     return {}

@@ -144,8 +144,8 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
     stored.write(Path(folder, MANIFEST), {**about, "format": FORMAT, "files": files})
 
 
-def read(path: str, is_new: bool = False) -> Saved:
-    """Read a saved state and verify its files. ``is_new``: leave out the checksums.
+def read(path: str, with_checksums: bool = True) -> Saved:
+    """Read a saved state and verify its files.
 
     Raises AetherError: ``incomplete`` if a file is missing or changed, ``newer_release``.
     """
@@ -155,7 +155,7 @@ def read(path: str, is_new: bool = False) -> Saved:
         for name in about["files"]:
             _check_size(name, Path(path, name).stat().st_size)
         for name, known in about["files"].items():
-            if not is_new and _checksum(Path(path, name)) != known["sha256"]:
+            if with_checksums and _checksum(Path(path, name)) != known["sha256"]:
                 raise ValueError("%r has changed since the save" % name)
         state = from_data(_load(path, STATE, {}))
     except (OSError, ValueError) as error:

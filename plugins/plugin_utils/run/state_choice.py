@@ -89,7 +89,8 @@ def on_request(states: HostStates, _run: RunState, variables: Variables) -> Data
         raise AetherError("no_saved_state", sentence)
     folder = os.path.abspath(os.path.expanduser(path))
     if path and not (host or variables.get("aether_via")) and os.path.isdir(folder):
-        saved.read(folder, is_new=True)  # refuses before the lock; the restore reads the checksums
+        # Refuse a wrong folder before the lock. The restore reads the checksums.
+        saved.read(folder, with_checksums=False)
     return asdict(Restoring(host, path) if path else restoring.for_restore_state(states))
 
 

@@ -124,7 +124,7 @@ def save(path: str, params: Options, session: Session) -> Data:
         with saved.writing(path) as folder:
             store(folder, now, files, params["overrides"], cluster=params["cluster"])
             refuse_losses(params, now, files)  # some artifacts may be unreadable
-    lost = saved.read(path, is_new=True).left_out
+    lost = saved.read(path, with_checksums=False).left_out
     text = "Saved in %s and read back: %s" % (path, shown)
     text += " LOST, as allowed: %s." % printable(", ".join(lost)) if lost else ""
     missing = sorted({*now.without_jar, *now.unreadable})
