@@ -7,6 +7,8 @@ bugfixes:
     have ever restored a state, check them with ``aether_settings``, and set them again. Then run
     ``site`` to update all keepers, and ``save_state`` for a new backup.
   - >-
+    ``restore_state`` no longer reports ``newer_state`` for the file of a blueprint that was deleted without ``undeploy``.
+  - >-
     ``aether_settings`` can set a value with a tab or a line break, and reports no change when it is
     set already.
   - >-

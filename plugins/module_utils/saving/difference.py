@@ -16,6 +16,7 @@ from typing import Any, Callable, NamedTuple
 from ..api.untrusted import printable
 from ..basics.names import base, version_of
 from ..cluster.report import short
+from .blueprint_files import note_of
 from .state import Kept, State, Thresholds, dormant, is_same, is_version_of
 
 SALT = os.urandom(16)
@@ -125,6 +126,8 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
         "override": (saved.overrides, now.overrides),
         "pause": ({t.name: t for t in saved.pauses}, {t.name: t for t in now.pauses}),
     }
+    # Aether deletes a blueprint without the file that the collection keeps for it.
+    leftovers = {("override", note_of(identity)) for identity in absent(saved, now)}
     for kind, (was, there) in parts.items():
         # Overrides for all nodes come first, because they replace those for one.
         names = sorted({*was, *there}, key=lambda n: (n.startswith("node/"), n))
@@ -135,7 +138,8 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
             if len(values) == 2 and (values[0] == values[1] or None in values):
                 continue  # the API hides some values of overrides
             is_default = kind == "threshold" and there.get(name) == defaults.get(name)
-            found.add(kind, name, was, there, name in there and not is_default)
+            is_leftover = (kind, name) in leftovers and name in was
+            found.add(kind, name, was, there, name in there and not (is_default or is_leftover))
     _blueprints(found, saved, now, left_out)
     return found
 

@@ -68,6 +68,21 @@ def test_the_file_stays_known_when_the_autoscaler_has_raised_its_minimum():
     assert difference(state, restored, {}).sentences() == []
 
 
+@pytest.mark.parametrize(
+    ("running", "is_newer"),
+    [((), False), ((KEPT,), True), ((replace(KEPT, id="org.example:shop:2.0.0"),), True)],
+    ids=["deleted", "runs", "another_version"],
+)
+def test_another_file_is_newer_state_only_while_its_application_is_there(running, is_newer):
+    saved = State((KEPT,), {CART: 2}, overrides={note_of(SHOP): as_note(text_of(KEPT))})
+    now = State(running, overrides={note_of(SHOP): as_note(text_of(KEPT) + "# later\n")})
+    found = difference(saved, now, {})
+    assert any(step.kind == "override" for step in found.newer) == is_newer
+    assert [step.value for step in found.steps() if step.kind == "override"] == [
+        saved.overrides[note_of(SHOP)]
+    ]
+
+
 @pytest.mark.parametrize("note", ["", "1", "[]", "[" * 99_999, "no JSON", '"no TOML"'])
 def test_an_override_without_a_file_is_as_none(note):
     assert kept_as(note) == ""
