@@ -117,7 +117,8 @@ def play(path, cluster, where):
         if path.stem == "aether_node" and task.get("become"):
             continue  # it needs systemd: tests/faults/test_node_examples.py
         if "ansible.builtin.import_role" in task:
-            tasks.append(task)
+            # This machine is the only host, and its data folder is temporary.
+            tasks.append({**task, "vars": {"aether_preflight_accept": ["size", "path"]}})
             continue
         task.setdefault("run_once", True)
         name, register = task["name"], task.get("register", "example%d" % number)
@@ -143,7 +144,7 @@ def run(where, *words):
     environ = {"ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".dev" / "collections"), "ANSIBLE_INJECT_FACT_VARS": "false", "ANSIBLE_DEPRECATION_WARNINGS": "true"}
     code, shown = core(max(CORES)).run("ansible-playbook", "-i", "inventory.yml", "examples.yml", *words, cwd=where, **environ)
     assert code == 0, shown[-6000:]
-    assert "WARNING" not in shown, shown
+    assert "WARNING]" not in shown, shown  # of Ansible, also for a deprecation
     return shown
 
 

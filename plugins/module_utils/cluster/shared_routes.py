@@ -79,5 +79,5 @@ def _shared(routes: SliceRoutes) -> dict[tuple[str, ...], list[str]]:
 
 def _prefixes(route: str) -> list[str]:
     """List the routes that also match the requests of this one, and itself."""
-    method, _, path = route.partition(" ")
+    method, _blank, path = route.partition(" ")
     return [route, *(f"{method} {parent}" for parent in PurePosixPath(path).parents)]

@@ -99,6 +99,7 @@ class FilterChange:
 
     def _run(self, *words: str, script: str | None = None) -> None:
         """Ansible's run_command would hide why nft has ended before it read the script."""
+        # pylint: disable-next=ansible-bad-function
         done = subprocess.run(words, input=script, capture_output=True, text=True, check=False)
         if done.returncode != 0:
             reason = next(iter(done.stderr.strip().splitlines()), "no reason given")

@@ -72,9 +72,7 @@ def test_a_removal_ends_with_the_inventory_and_then_with_monitoring():
     assert "pragmatica.aether.monitoring" in end.closing_lines[-1]
 
 
-@pytest.mark.parametrize(
-    ("verdict", "shown"), [("", []), ("Scaled: cart.", ["Scaled: cart."])]
-)
+@pytest.mark.parametrize(("verdict", "shown"), [("", []), ("Scaled: cart.", ["Scaled: cart."])])
 def test_the_last_lines_name_counts_only_if_they_have_changed(verdict, shown):
     scaling = {"changed": True, "verdict": verdict, "remarks": ["A remark."]}
     run = RunState({"n1": {"aether__counts": scaling}}, "n1")
