@@ -134,7 +134,8 @@ def test_what_is_installed_shows_the_slices_and_scales_them(installed, members):
     assert code == 0 and CART in text and "WARNING" not in text, text
     for changed in (1, 0):
         code, text = run(*PLAY, "pragmatica.aether.scale_slices", "-e", "aether_artifact=" + CART, "-e", "aether_instances=3")
-        assert code == 0 and sum(map(int, re.findall(r"changed=(\d+)", text))) == changed and "WARNING" not in text, text
+        assert code == 0 and sum(map(int, re.findall(r"changed=(\d+)", text))) == changed, text
+        assert text.count("WARNING") == text.count("[not_saved]"), text  # there are no keepers
         assert active(members) == 3
 
 
