@@ -8,18 +8,12 @@ releases:
         before it changes anything. If the slice may run twice, set ``allow`` to ``[only_instance]``,
         or ``aether_drain_allow`` in a playbook.
       bugfixes:
-      - A finding about a host's size says where its profile comes from, and offers
-        only a profile that the host meets.
+      - Many refusals and findings of ``status`` gave advice that did not help. They now name
+        the cause, and the command or the option that ends it.
       - A keeper tries again if it could not restore the counts or minimums after
         a drain.
       - A plan refuses swapped addresses also if both nodes are stopped, and ``full_restart``
         refuses a cluster of one member, which would never become active.
-      - A refusal about the members ends with the command that helps in that situation,
-        as ``status`` does. It offers ``aether_allow_even`` or ``aether_allow_small``
-        only if the change is then possible.
-      - A refusal of ``deploy`` or ``save_state`` with several reasons offers one
-        value for ``aether_deploy_allow`` or ``aether_state_allow``. Each reason had
-        its own, and only the last one counted.
       - A run that moves the management port refuses to give the previous one to the
         application or the keeper, which then got the playbook's requests and its
         API key. The change takes two runs.
@@ -29,14 +23,9 @@ releases:
       - A task asks only once for the role of its API key, so Aether's audit log gets
         fewer denials. An OPERATOR key also applies a blueprint if no member has answered
         that question.
-      - After a change of ``aether_service_name``, the refusal no longer advises to
-        stop the service on every host.
       - After an interrupted drain, a dry run of ``deploy`` or ``scale_slices`` counts
         the member that the real run puts back on duty. It refused with ``unplaceable``,
         although the real run succeeded.
-      - 'Messages about a failed or hanging migration give the command that repairs
-        it. Those about routes for signed-in users name all settings that ``aether_app_access:
-        jwt`` needs.'
       - No playbook starts a second node with the id of a running member. If the inventory
         gave a member a new host while its node still ran, ``site``, ``add_node``,
         ``rolling_restart`` and ``upgrade`` did so. They now refuse with ``still_alive``,
@@ -45,27 +34,16 @@ releases:
         apply the previous blueprint again, or fail while the cluster grew. Each upload
         of a blueprint now has a new name, and goes through a member that has all
         its peers, if there is one.
-      - Refusals of ``switchover`` give ``aether_group`` with the playbooks ``uninstall``,
-        ``adopt`` and ``scale_slices``, which would otherwise run on the default group.
-        The command that stops a kept cluster also works with ``aether_keep_source``
-        in the inventory.
       - The only member that has kept its host is no longer taken for a node of another
         cluster.
       - The printed command that cleans a host names the services of the cluster.
         It used to remove those with the default names, which may belong to another
         cluster on that host.
-      - The refusal of a cluster of one host says that a single node never becomes
-        active, and offers no option.
-      - The refusal of a host without a suitable Java names a wrong ``aether_java``,
-        and offers a package only where one would be installed and used.
       - The second application of a blueprint, which keeps Aether from removing it
         after a failed start, no longer counts as done after an error. The next member
         gets it, and the playbook warns if that fails, too.
-      - The table of API roles says that ``aether_node`` needs only a VIEWER key.
       - 'With ``aether_keeper: false``, a masked keeper no longer blocks changes,
         and the plan no longer promises to enable a disabled one.'
-      - '``deploy`` and ``scale_slices`` no longer advise ``add_node`` when a member
-        is only down, drained or missing from the inventory. They name that member.'
       - '``deploy`` refuses while a member runs on another host than the inventory
         says. That member got instances of the new version without their JARs.'
       - '``full_restart`` refuses a member whose host is unreachable, instead of failing
@@ -74,8 +52,6 @@ releases:
         or replace Python files of others, before it installs anything.'
       - '``preflight`` fails again if the JAR differs from ``aether_jar_sha256`` while
         members run.'
-      - '``preflight`` no longer advises to take an unreachable member out of the
-        inventory, or to run ``remove_node`` for a member that the inventory lacks.'
       - '``remove_node`` continues if the drain of a leaving member before its first
         step fails. If it cannot make room, it names the counts to lower.'
       - '``remove_node`` no longer advises stopping members that were deleted from
@@ -88,20 +64,9 @@ releases:
       - '``replace_node`` with ``aether_old_host`` no longer takes the counts that
         the old member''s drain has lowered for the work of Aether''s autoscaler.
         It raised them, and had to lower them again.'
-      - '``restore_state`` and ``switchover`` name the versions of the slices that
-        they restore, and ``scale_slices`` names a blueprint as its file does. They
-        showed the id of the first deployment, whose version may be long gone.'
       - '``save_state``, ``full_restart`` and ``switchover`` leave out the copy of
         the previous version that an interrupted ``deploy`` has left. They refused
         to save it, or brought it back for good.'
-      - '``status`` names ``replace_node`` for a member whose host is dead, and ``recover``
-        if most members have new hosts. It no longer advises ``site`` while new hosts
-        wait for ``add_node``.'
-      - '``status`` prints the task that ends a drain, and names the counts that the
-        drain has lowered. It advised a restart of all members.'
-      - '``uninstall`` names all hosts that are gone in one ``aether_confirm_dead``,
-        and a refusal for the lock''s majority says what to do if the hosts are gone
-        for good.'
       - aether_drain - a failed drain removes the extra instances that it has started,
         or names those that stay. It advises ``rolling_restart`` only where the drain
         succeeds afterwards.
@@ -110,8 +75,6 @@ releases:
         no longer fails because a restored count includes the member that is down.
       - aether_drain - with ``lost_routes`` allowed, a route that only the drained
         member lacks is a warning. The task failed, although it had drained the member.
-      - aether_node - while another member is out of sync, the refusal of a task without
-        a plan advises ``site``. Repeating the task did not help.
       - aether_service - a masked service gets plain files again. The module refuses
         only to write the unit, and to start or enable the service. An empty unit
         file counts as a mask, as it does for systemd.
