@@ -46,7 +46,7 @@ collection. `uninstall` has not run, and of `monitoring` only the exporter and t
 | `remove_node` | From 5 to 3, also with the leader, killed and resumed, and with a power cut. |
 | `rolling_restart`, `rolling_reboot` | Three and five members, also killed during a drain. |
 | `upgrade` | To another build, and the rollback of one that never gets ready. With three members and four slices, it missed our limit for failed requests, because [two members cannot be drained](product.md#why-one-of-three-members-cannot-always-be-drained). |
-| `replace_node` | A dead member of three and of five, at a new address, and with a new id. |
+| `replace_node` | A dead member of three and of five, at a new address, and with a new id. A running member of five, with `aether_old_host`. |
 | `recover` | After two of three and four of seven hosts were lost, also interrupted. |
 | `full_restart`, `save_state`, `restore_state` | With a database, with control characters in overrides, and the rollback of a JAR that never forms a cluster. |
 | `deploy`, `undeploy`, `scale_slices` | New versions, a second application, a slice of 30 MB, a slice that cannot start, and a protected route. |

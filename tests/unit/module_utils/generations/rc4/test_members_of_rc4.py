@@ -135,7 +135,8 @@ def test_a_later_release_gets_one_warning(formed):
         ("remove", {"remove": ["n3"], "keep_lists": True}, "no_meaning"),
         ("remove", {"remove": ["n3"]}, "member_count"),
         ("full_restart", {"recover": True}, "has_majority"),
-        ("replace", {"replace": "n4"}, "not_fenced"),
+        ("replace", {"replace": "n3"}, "not_fenced"),
+        ("replace", {"replace": "n4"}, "no_member"),
     ],
 )
 def test_wrong_wishes_are_refused(formed, change, options, code):
