@@ -282,7 +282,7 @@ def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
     said = []
     with shop(tmp_path) as made, pytest.raises(AetherError, match="its routes cannot be read"):
         restart(made, "n2", say=said.append)
-    assert any("The routes of n1, n3 cannot be read" in line for line in said)
+    assert any("The routes of n1, n2, n3 cannot be read" in line for line in said)
 
 
 @pytest.mark.lengthy
