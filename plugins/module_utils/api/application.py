@@ -104,7 +104,8 @@ class Requests:
 def ask_once(client: Client, endpoint: Endpoint, path: str, headers: Mapping[str, str]) -> Answered:
     """Send one request to the application's port of a member."""
     at = time.monotonic()
-    status, trouble = 0, None
+    status = 0
+    trouble = None
     try:
         answer = client.probe(endpoint, "GET", path, headers=headers)
         status = answer.status

@@ -160,7 +160,8 @@ def tls_trouble(
     ``said``: the text of the error. ``is_cut``: the connection was closed without an answer, as
     most TLS servers do after plain HTTP.
     """
-    text, url = said.lower(), endpoint.url
+    text = said.lower()
+    url = endpoint.url
     if not url.startswith("https:"):
         return _insecure(url, USES_HTTPS) if is_cut and _speaks_tls(url, timeout, way) else None
     if "ssl" not in text and "certificate" not in text:

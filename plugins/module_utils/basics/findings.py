@@ -67,12 +67,15 @@ class Finding:
 
     def _named_subjects(self) -> str:
         """Several slices get their short names, if these tell them apart."""
-        names, words = list(self.subjects), self.opening.of_one
+        if not self.subjects:
+            return ""
+        names = list(self.subjects)
+        words = self.opening.of_one
         if len(names) > 1:
             words = self.opening.of_several or words
             short = [name.split(":")[1] if is_artifact(name) else name for name in names]
             names = short if len(set(short)) == len(short) else names
-        return words.format(names=", ".join(names), urls=", ".join(self.urls)) if names else ""
+        return words.format(names=", ".join(names), urls=", ".join(self.urls))
 
 
 def about(subject: str, code: str, problem: str, opening: Opening = EACH, **fields: Any) -> Finding:

@@ -53,7 +53,8 @@ class Trouble:
         if self.lead:
             of_one = of_several = f" {self.lead} {{urls}}"
         elif self.url:
-            of_one, of_several = " {urls}", " each"
+            of_one = " {urls}"
+            of_several = " each"
         opening = Opening(label.of_one + of_one, (label.of_several or label.of_one) + of_several)
         return about(node, self.kind, self.problem, opening, urls=(self.url,), node=node)
 

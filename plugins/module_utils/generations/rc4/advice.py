@@ -115,7 +115,8 @@ def _unhealthy(look: Look, new: Collection[str]) -> list[Finding]:
     """The first finding of each member that runs, because it causes the others."""
     causes: dict[str | None, Finding] = {}
     for reason in look.reasons:
-        code, remedy = reason.code, ""
+        code = reason.code
+        remedy = ""
         if code not in REMEDIES or code in (*OF_SETUP, "down", "lists_differ"):
             continue
         if not play_for(code, RC4):

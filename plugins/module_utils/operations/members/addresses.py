@@ -47,5 +47,10 @@ def former_host(node: str, hosts: Sequence[Host]) -> str:
 
 
 def _entries(host: Host) -> list[tuple[str, str]]:
-    with_ids = [e for e in (*running_peers(host), *host.state.peers) if e.count(":") == 2]
-    return [(node, place) for node, _colon, place in (e.partition(":") for e in with_ids)]
+    """Split each ID:ADDRESS:PORT of the process and the unit into its id and the rest."""
+    entries = []
+    for entry in (*running_peers(host), *host.state.peers):
+        if entry.count(":") == 2:
+            node, _colon, place = entry.partition(":")
+            entries.append((node, place))
+    return entries
