@@ -1,3 +1,5 @@
+minor_changes:
+  - aether_info - in ``unsettled``, slices with the same problem share a sentence, which names members only if their views differ.
 bugfixes:
   - >-
     A printed command keeps the run's options for the connection, become and the vault. A refusal
