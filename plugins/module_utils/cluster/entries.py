@@ -32,8 +32,8 @@ WHILE_NOT_LOADED = {"LOAD", "LOADING", FAILED}
 class Entries:
     """Remembers since when each entry has been seen.
 
-    ``notes``: sentences about the old ones. ``started``: (artifact, node) of instances that have
-    become active, by their nodes' events. ``unproven``: the nodes whose events would help now.
+    ``notes``: artifact -> sentences about its old ones. ``started``: (artifact, node) of instances
+    that have become active, by their nodes' events. ``unproven``: nodes whose events would help.
     ``contradicted``: whether a node contradicts an entry that may be true.
     ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
     run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
@@ -45,7 +45,7 @@ class Entries:
     """
 
     def __init__(self) -> None:
-        self.notes: list[str] = []
+        self.notes: dict[str, list[str]] = {}
         self.started: Collection[tuple[str, str]] = ()
         self.unwanted: Collection[str] = ()
         self.lingering: set[tuple[str, str]] = set()
@@ -67,7 +67,7 @@ class Entries:
         now, answering = time.monotonic(), sum(view.answers for view in views)
         told = Counter(entry for view in views for entry in {*view.instances})
         self._note(told, now)
-        self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
+        self.notes, self.missing, self.unproven, self.contradicted = {}, {}, set(), False
         self.lingering = set()
         self.shown_by = {}
         self.unloaded = {}
@@ -112,7 +112,8 @@ class Entries:
             if is_old or (is_proven and age >= PROVEN_AFTER):
                 true[entry] = [replace(entry, state=ACTIVE)] if runs else []
                 text = "The cluster shows %s on %s as %s. This is old: the node %s it."
-                self.notes.append(text % (*place, state, "runs" if runs else "does not run"))
+                note = text % (*place, state, "runs" if runs else "does not run")
+                self.notes.setdefault(entry.artifact, []).append(note)
             else:
                 self.contradicted = True
                 if runs and age >= PROVEN_AFTER:

@@ -167,7 +167,7 @@ def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[Finding]:
 
 def of_slices(
     look: Look,
-    old_entries: Sequence[str],
+    old_entries: Mapping[str, Sequence[str]],
     removed: Mapping[str, Event],
     failed: Mapping[str, Event],
     saved: bool,
@@ -190,7 +190,7 @@ def of_slices(
         found.append(flagged("removed_but_saved" if saved else "removed", text))
     seen = look.layout
     for artifact, wanted in seen.targets.items():
-        old = [note for note in old_entries if " %s " % artifact in note]
+        old = old_entries.get(artifact, ())
         for finding in unsettled_slice(look, artifact)[:1]:
             room = len(seen.on_duty)
             code = "moving"

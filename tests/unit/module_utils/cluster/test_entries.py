@@ -36,7 +36,7 @@ def states(monkeypatch):
         if between:
             look(100.0, between)
         known.started = started
-        return first, look(100.0 + after, state), known.notes
+        return first, look(100.0 + after, state), known.notes.get(CART, [])
 
     return look_twice
 
