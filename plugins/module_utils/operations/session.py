@@ -188,7 +188,7 @@ class Session(ABC):
         """The endpoint of ``node``, or where it has answered. Raises AetherError without one."""
         for endpoint in self.endpoints:
             if endpoint.name == node or endpoint.url == self.places.get(node):
-                return endpoint
+                return replace(endpoint, name=endpoint.name or node)
         text = "%s has no endpoint. Add %s=http://HOST:PORT to 'endpoints'."
         raise AetherError("bad_input", text % (node, node))
 

@@ -84,6 +84,13 @@ def test_status_names_the_members_and_their_error_once(cluster):
     assert TOKEN not in str(status)
 
 
+def test_members_are_named_by_their_ids_although_the_endpoints_have_none(cluster):
+    cluster.set("n3", app_errors="cart")
+    status = run(info, cluster, endpoints=list(cluster.endpoints.values()), check_path="/cart")
+    assert status["application"]["working"] == ["n1", "n2"]
+    assert list(status["application"]["failing"]) == ["n3"]
+
+
 def test_status_sends_nothing_without_a_path(cluster, monkeypatch):
     monkeypatch.delattr(application_check, "_application_ports")
     assert not any(run(info, cluster)["application"].values())
