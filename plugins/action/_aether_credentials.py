@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import os
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -20,7 +19,7 @@ from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import refusing, value_of
-from ..plugin_utils.operation_action import connection_options_in
+from ..plugin_utils.operation_action import options_of_environment
 from ..plugin_utils.render.node_files import certificate_files, secrets_file
 from ..plugin_utils.run_state import HostResults
 
@@ -46,7 +45,7 @@ class ActionModule(ActionBase):
             return seen
         if failure := failure_of_visit(inventory, seen):
             return {**failure, "refused": True}
-        access = {**inventory.access(), **connection_options_in(os.environ)}
+        access = {**inventory.access(), **options_of_environment(self)}
         proof = Proof(inventory, access, {variables.host: seen}, HostDisks(self, inventory).ask)
         if refusal := next(refusals(inventory, seen, proof), None):
             message = f"No credentials were written on {variables.host}. {refusal.sentence}"

@@ -164,7 +164,7 @@ class OperationAction(ActionBase):
         """
         spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
         names = {alias: name for name in spec for alias in spec[name].get("aliases", ())}
-        found = connection_options_in({**os.environ, **environment_of(self)})
+        found = options_of_environment(self)
         for former, value in given.items():
             option = names.get(former, former)
             is_text = spec.get(option, {}).get("type", "str") in ("str", "path", "raw")
@@ -285,7 +285,9 @@ class OperationAction(ActionBase):
             return False
 
 
-def connection_options_in(environment: Mapping[str, str]) -> Data:
+def options_of_environment(action: ActionBase) -> Data:
+    """Read the connection options from the task's environment, else from the controller's."""
+    environment = {**os.environ, **environment_of(action)}
     values = {option: environment.get(environment_name(option)) for option in CONNECTION_SPEC}
     return {option: value for option, value in values.items() if value}
 
