@@ -13,6 +13,22 @@ from typing import Any
 from ..basics.errors import Data
 from ..basics.host_state import HostState
 
+FILTER_MISSING = "missing"
+FILTER_OUTDATED = "outdated"
+FILTER_NOT_COMPARED = "not_compared"
+FILTER_UNWANTED = "unwanted"
+FILTER_PROBLEMS = {
+    FILTER_MISSING: (
+        "the packet filter is missing or was changed, so strangers may reach the management port"
+        " and the cluster ports."
+    ),
+    FILTER_OUTDATED: "the packet filter admits other addresses than the inventory says.",
+    FILTER_NOT_COMPARED: (
+        "the packet filter was not compared, because one of its variables cannot be used."
+    ),
+    FILTER_UNWANTED: "the host has a packet filter, although aether_firewall is false.",
+}
+
 
 @dataclass(frozen=True)
 class WantedNode:
@@ -78,7 +94,7 @@ class Host:
     maintenance: str | None = None  # what rolling_reboot does here
     errors: Sequence[str] = ()  # about wrong variables
     lockout: str = ""  # why the new API keys would lock somebody out
-    filter_problem: str = ""  # for status: how its packet filter differs from the inventory
+    filter_problem: str = ""  # for status: one of FILTER_PROBLEMS
     certificate_problem: str = ""  # why its node must not start with the inventory's files
 
     @classmethod

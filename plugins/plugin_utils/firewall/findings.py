@@ -8,6 +8,12 @@ from __future__ import annotations
 
 from ansible.errors import AnsibleError
 
+from ...module_utils.cluster.host import (
+    FILTER_MISSING,
+    FILTER_NOT_COMPARED,
+    FILTER_OUTDATED,
+    FILTER_UNWANTED,
+)
 from ...module_utils.host.firewall.admission import Admission, Sources
 from ...module_utils.host.firewall.state import FilterState
 from ..inventory.cluster import Inventory
@@ -15,14 +21,6 @@ from ..inventory.variables import value_of
 from ..run_state import RegisteredPlan
 from .rollout import differing, shut_out
 from .wanted import WantedFilters
-
-MISSING = (
-    "the packet filter is missing or was changed, so strangers may reach the management port and"
-    " the cluster ports."
-)
-OUTDATED = "the packet filter admits other addresses than the inventory says."
-NOT_COMPARED = "the packet filter was not compared, because one of its variables cannot be used."
-UNWANTED = "the host has a packet filter, although aether_firewall is false."
 
 
 def lines_of_plan(inventory: Inventory, plan: RegisteredPlan) -> list[str]:
@@ -67,15 +65,15 @@ def filter_problems(inventory: Inventory) -> dict[str, str]:
     try:
         return {host: _problem_of(filters, host) for host in running}
     except AnsibleError:  # those who only watch a cluster may lack the password of a vault
-        return dict.fromkeys(running, NOT_COMPARED)
+        return dict.fromkeys(running, FILTER_NOT_COMPARED)
 
 
 def _problem_of(filters: WantedFilters, host: str) -> str:
     state = filters.states[host]
     if not filters.is_on(host):
-        return UNWANTED if state.is_installed else ""
+        return FILTER_UNWANTED if state.is_installed else ""
     if not state.is_in_order:
-        return MISSING
+        return FILTER_MISSING
     present = state.admission
     # Other findings are about hosts of the inventory that have left, or have not joined yet.
     ids = [
@@ -85,7 +83,7 @@ def _problem_of(filters: WantedFilters, host: str) -> str:
     ]
     wanted = filters.exact(host, ids)
     members_fit = _has_each(present.members, wanted.members)
-    return "" if members_fit and _has_each(present.clients, wanted.clients) else OUTDATED
+    return "" if members_fit and _has_each(present.clients, wanted.clients) else FILTER_OUTDATED
 
 
 def _has_each(present: Sources, wanted: Sources) -> bool:

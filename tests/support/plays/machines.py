@@ -20,7 +20,10 @@ from unittest import mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import (
+    FILTER_OUTDATED,
+    read_hosts,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.identity import (
     explain,
 )
@@ -35,7 +38,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     identity_of,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.firewall.findings import OUTDATED
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
@@ -286,7 +288,7 @@ class AprilMachines(Machines, ReadmePlays):
         seen.update(release=machine.release, jar_releases={"current": JAR}, has_drains=True)
         seen["running_jar"] = seen["running_jar"].replace(RELEASE, machine.release)
         admits_others = not set(machine.peers) <= set(map(self._peer, self.inventory.values()))
-        facts["filter_problem"] = OUTDATED if admits_others and self._is_status else ""
+        facts["filter_problem"] = FILTER_OUTDATED if admits_others and self._is_status else ""
         return {**facts, "seen": seen, "wanted": wanted, "installed_id": machine.id}
 
     def _with_old_host(self, dry, options):

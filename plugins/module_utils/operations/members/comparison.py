@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 from ...basics.causes import by_cause, in_words
 from ...basics.findings import LABEL, Finding
-from ...cluster.host import Host
+from ...cluster.host import FILTER_PROBLEMS, Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...cluster.setting_changes import OF_OTHER_PLAYS, setting_changes
@@ -116,8 +116,8 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     yield from of_services(host)
     for variable, text in left_behind(host):
         yield Finding("left_behind", text, node=node, evidence=variable)
-    if host.filter_problem:
-        yield Finding("firewall", host.filter_problem, node=node)
+    if kind := host.filter_problem:
+        yield Finding("firewall", FILTER_PROBLEMS[kind], node=node, evidence=kind)
     if is_disk_full(host):
         text = "the disk of aether_data_dir has less than %d MB free. Free some space."
         yield Finding("disk", text % NEEDED_MB, node=node)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from ...basics.findings import Finding
+from ...cluster.host import FILTER_MISSING
 from ...cluster.look import Look
 from ...cluster.refusals import OUTDATED
 from ...cluster.remedies import play_for
@@ -100,9 +101,11 @@ def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> Find
 
 
 def without_effects(to_fix: Sequence[Finding]) -> list[Finding]:
-    """Leave out each finding whose cause is shown."""
+    """Leave out each finding whose cause is shown. That of open ports only moves behind it."""
     shown = {entry.code for entry in to_fix}
-    return [entry for entry in to_fix if shown.isdisjoint(CAUSES.get(entry.code, ()))]
+    effects = [entry for entry in to_fix if not shown.isdisjoint(CAUSES.get(entry.code, ()))]
+    open_ports = [entry for entry in effects if entry.evidence == FILTER_MISSING]
+    return [*(entry for entry in to_fix if entry not in effects), *open_ports]
 
 
 def _replacing(dead: Sequence[str], sentence: str) -> Finding:

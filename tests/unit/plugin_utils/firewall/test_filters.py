@@ -139,12 +139,12 @@ def test_what_is_no_address_or_network_is_refused(value):
     [
         ({}, ""),
         ({"n4": host(4, FilterState(), active=False)}, ""),
-        ({"n1": host(1, replace(IN_ORDER, is_in_order=False))}, findings.MISSING),
-        ({"n1": host(1, aether_firewall=False)}, findings.UNWANTED),
-        ({"n1": host(1, aether_management_from="192.0.2.7")}, findings.OUTDATED),
-        ({"n1": host(1, aether_management_from="nonsense")}, findings.NOT_COMPARED),
-        ({"n3": host(9)}, findings.OUTDATED),
-        ({"n3": None}, findings.OUTDATED),
+        ({"n1": host(1, replace(IN_ORDER, is_in_order=False))}, findings.FILTER_MISSING),
+        ({"n1": host(1, aether_firewall=False)}, findings.FILTER_UNWANTED),
+        ({"n1": host(1, aether_management_from="192.0.2.7")}, findings.FILTER_OUTDATED),
+        ({"n1": host(1, aether_management_from="nonsense")}, findings.FILTER_NOT_COMPARED),
+        ({"n3": host(9)}, findings.FILTER_OUTDATED),
+        ({"n3": None}, findings.FILTER_OUTDATED),
     ],
 )
 def test_what_status_says(changes, problem):

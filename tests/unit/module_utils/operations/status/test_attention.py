@@ -10,6 +10,11 @@ import re
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import (
+    FILTER_MISSING,
+    FILTER_OUTDATED,
+    FILTER_PROBLEMS,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
@@ -17,9 +22,15 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.comparison import (  # noqa: E501
+    merged,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
     attention_lines,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.lost_members import (  # noqa: E501
+    without_effects,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
 from support.clusters.builders import cluster, gone, member, stateless
@@ -47,8 +58,8 @@ def advised(found):
     return attention.with_plays(found, "", in_standby=False)
 
 
-def of_slices(observation, old_entries=()):
-    return attention.of_slices(observation, old_entries, {}, {}, False, advice.Advice())
+def of_slices(observation, old_entries=None):
+    return attention.of_slices(observation, old_entries or {}, {}, {}, False, advice.Advice())
 
 
 def plays(observation, **more):
@@ -165,10 +176,23 @@ def test_slices_count_when_the_members_are_well():
 
 
 def test_an_old_entry_matters_only_where_an_instance_is_missing():
-    old = ["The cluster shows %s on n2 as ACTIVE. This is old." % CART]
+    old = {CART: ["Its entry on n2 is old."], "org.example:other:1.0.0": [f"Not of {CART} ."]}
     assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3), old) == []
     (found,) = advised(of_slices(running({"n1": "ACTIVE"}, 2), old))
-    assert found.play == "site" and old[0] in found.sentence
+    assert found.play == "site" and old[CART][0] in found.sentence
+    assert "Not of" not in found.sentence
+
+
+@pytest.mark.parametrize("cause", ["not_added", "not_replaced", "not_removed", "former_address"])
+def test_a_missing_filter_is_told_after_what_keeps_site_from_loading_it(cause):
+    kinds = {"n1": FILTER_MISSING, "n2": FILTER_OUTDATED}
+    missing, outdated = merged(
+        Finding("firewall", FILTER_PROBLEMS[kind], node=node, evidence=kind)
+        for node, kind in kinds.items()
+    )
+    other = Finding(cause, "The members differ.")
+    assert without_effects([missing, outdated, other]) == [other, missing]
+    assert without_effects([missing, outdated]) == [missing, outdated]
 
 
 def test_worker_is_named_with_the_way_to_make_it_a_member():
