@@ -496,18 +496,15 @@ class Lab:
         """From now on new connections to the management of ``host`` from outside are "500", "hanging", or "closing" in the middle of an answer."""
         self.pool.exec(host, "systemd-run", "--quiet", "--unit", "front", "python3", "-c", FRONT, how)
         self.wait(lambda: ":18080 " in self.pool.exec(host, "ss", "-lntH").stdout, "what stands before the node")
-        self._nft(host, "-f", "-", input=REDIRECT)
+        self.pool.exec(host, "nft", "-f", "-", input=REDIRECT)
 
     def close(self, host: str) -> None:
         """From now on the management port of ``host`` is closed to everybody else; the node goes on. ``unfront`` opens it again."""
-        self._nft(host, "-f", "-", input=CLOSED)
+        self.pool.exec(host, "nft", "-f", "-", input=CLOSED)
 
     def unfront(self, host: str) -> None:
-        self._nft(host, "delete", "table", "ip", "front", check=False)
+        self.pool.exec(host, "nft", "delete", "table", "ip", "front", check=False)
         self.pool.exec(host, "systemctl", "stop", "front", check=False)
-
-    def _nft(self, host: str, *arguments: str, check: bool = True, **options) -> None:
-        subprocess.run(["ip", "netns", "exec", self.pool.netns(host), "nft", *arguments], check=check, text=True, stderr=None if check else subprocess.DEVNULL, **options)
 
     def active(self, host: str) -> int:
         """Active instances of all slices, in the view of ``host``."""
