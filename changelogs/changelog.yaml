@@ -83,34 +83,6 @@ releases:
       - replace_node - in a cluster of three, a new host at a new address now enters
         the load balancer and runs ``aether_after_member`` before the second member
         leaves. One member served alone during that restart.
-      known_issues:
-      - Each unload of a subscriber can lose single messages. If the autoscaler lowers
-        a count while a playbook waits between two moves, all messages to that slice
-        are lost for some seconds. ``docs/site/lost-messages.md`` lists the losses
-        that the collection cannot prevent.
-      - Now and then a drain makes Aether remove a whole application. The playbook
-        then fails, and the application is down until the keepers have deployed it
-        again.
-      - On real nodes of the April candidate, one of two growths, one of two removals
-        and one of two recoveries missed a limit of our test. The growth failed 9
-        requests and lost 0.11 % of the messages, the removal had to lower two counts
-        twice, and the recovery left a slice with one instance too few.
-      - On the April builds, an upgrade of three members that each run every slice
-        may have to stop two of them without a drain. The plan names them. In two
-        runs on real nodes, 25 and 27 requests failed, where our limit is 5. Use ``switchover``
-        if you cannot afford that.
-      - On three members, a stale entry of Aether can delay a graceful step by up
-        to 400 seconds, also in a rollback. If a playbook restarts a member at its
-        end because of such an entry, it does not drain that member.
-      - Support of Aether 1.0.0-rc4 is a preview that has run only on simulated nodes.
-        There, only an API key with the role ADMIN can change a slice's minimum.
-      - When ``replace_node`` gives one of three members a new address, one other
-        member restarts without a drain, and sometimes both do. One member serves
-        alone during the first restart. On real nodes, 42 and 58 requests failed,
-        and messages can be lost.
-      - With an OPERATOR key on the April builds, each upload of a changed blueprint
-        leaves a JAR of about 1 KB in the cluster's repository, which Aether cannot
-        delete.
       minor_changes:
       - A plan refuses to give a node a heap that is larger than the memory of its
         host, a port that another process uses, or one that only root may open. It

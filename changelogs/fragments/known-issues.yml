@@ -1,0 +1,19 @@
+---
+known_issues:
+  - >-
+    On real nodes of the April candidate, one of two growths wrote rows twice, and one of two replacements failed 66
+    requests, where our limit is 60. ``docs/real.md`` has all runs.
+  - >-
+    Aether can lose single messages, above all when it unloads a subscriber. ``docs/site/lost-messages.md`` lists the
+    losses that the collection cannot prevent.
+  - >-
+    Now and then a drain makes Aether remove a whole application. The playbook then fails, and the application is down
+    until the keepers have deployed it again.
+  - >-
+    In a cluster of three, members may have to stop without a drain, as when each runs every slice, or one gets a new
+    address. The plan names them. Use ``switchover`` if no request may fail.
+  - On three members, a stale entry of Aether can delay a step by up to 400 seconds.
+  - >-
+    With an OPERATOR key on the April builds, each changed blueprint leaves a JAR of about 1 KB in the cluster's
+    repository, which Aether cannot delete.
+  - Support of Aether 1.0.0-rc4 is a preview that has run only on simulated nodes.
