@@ -73,8 +73,8 @@ def advise(
     sizes: tuple[int, int] = (1, MOST),
     history: HeapEstimate | None = None,
     slices: Sequence[SliceLoad] = (),
-) -> dict[str, Any]:
-    """The result ``advice`` of aether_capacity_info, whose ``findings`` are objects yet.
+) -> tuple[dict[str, Any], list[Finding]]:
+    """Return the result ``advice`` of aether_capacity_info, and its findings.
 
     ``loads``: one for every member.
     ``profile``: aether_profile, or empty. ``wanted``: artifact -> instances. ``degraded``: why the
@@ -150,7 +150,7 @@ def advise(
         "n = ceil(sum of cpu / 0.7) = ceil(%.2f / 0.7) = %d, rounded up to odd, at least %d,"
         " at most %d: %d"
     )
-    return {
+    advice = {
         "action": decision.action,
         "level": max((f.level for f in findings), key=LEVELS.index, default=OK),
         "now": now,
@@ -160,9 +160,10 @@ def advise(
         "cpu": round(carried[count], 4) if measured else None,
         "carried": [{"nodes": k, "cpu": round(cpu, 4)} for k, cpu in carried.items()],
         "formula": formula % (total, needed, least, most, fitting(needed)) if measured else "",
-        "findings": findings,
+        "findings": [one.as_data("code", "level", "node", "sentence") for one in findings],
         "sentence": decision.sentence,
     }
+    return advice, findings
 
 
 def _more_instances(busy: Sequence[SliceLoad], new_nodes: int = 0) -> dict[str, int]:

@@ -93,15 +93,14 @@ def capacity_report(
     """Return the result that aether_capacity_info and _aether_plan_info share, and its findings."""
     slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
-    advice = advise(loads, profile or "", look.layout.targets, degraded, sizes, history, slices)
+    wanted = look.layout.targets
+    advice, findings = advise(loads, profile or "", wanted, degraded, sizes, history, slices)
     table = outdated_line(look) + columns([(*OF_NODE, *OF_HOST), *map(_member_row, loads)])
     if slices:
         table += ["", *columns([OF_SLICE, *map(_slice_row, slices)])]
     table += ["", advice["sentence"], *_what_to_type(advice, slices, command)]
     table += [OF_FORMULA, advice["formula"]] if advice["formula"] else []
     table += [history.sentence()] if history and history.fits else []  # else it is a finding
-    findings = advice["findings"]
-    advice["findings"] = [one.as_data("code", "level", "node", "sentence") for one in findings]
     for cause in by_cause(findings):
         label = "note" if cause.level == OK else cause.level
         table.append(f"- {label}: {cause.sentence}")

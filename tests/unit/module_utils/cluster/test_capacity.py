@@ -63,9 +63,8 @@ def silent(node, down=True):
 
 def advise(members, profile="", wanted=MappingProxyType({}), degraded=""):
     """The advice as an object, with its findings as objects."""
-    advice = capacity.advise(members, profile, wanted, degraded)
-    text = json.dumps(advice, default=lambda f: f.as_data("code", "level", "node", "sentence"))
-    return json.loads(text, object_hook=lambda found: SimpleNamespace(**found))
+    advice, _findings = capacity.advise(members, profile, wanted, degraded)
+    return json.loads(json.dumps(advice), object_hook=lambda found: SimpleNamespace(**found))
 
 
 def codes(advice, level=None):

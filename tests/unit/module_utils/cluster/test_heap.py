@@ -65,7 +65,7 @@ def test_the_named_heap_fits_and_the_next_smaller_one_does_not(history):
 @pytest.mark.parametrize("cpu", [0.05, 0.5, 0.95])
 def test_capacity_advises_a_larger_heap_before_any_other_size(cpu):
     loads = [Load(f"n{number}", cpu=cpu, heap=0.2) for number in range(5)]
-    advice = capacity.advise(loads, "", {}, "", history=HeapEstimate(430, 0, 512))
+    advice, _findings = capacity.advise(loads, "", {}, "", history=HeapEstimate(430, 0, 512))
     assert (advice["action"], advice["nodes"]) == ("size_up", 5)
     assert advice["sentence"] == "Size up: give the 5 nodes a larger aether_heap."
     assert "aether_heap: 768m" in str(advice["findings"])
