@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from ..basics.causes import by_cause, with_views
 from ..basics.errors import AetherError
@@ -54,6 +54,17 @@ class Policy:
     cli: str = "aether-cli"
 
 
+class Change(NamedTuple):
+    """What becomes of a slice or a blueprint."""
+
+    subject: str
+    what: str
+    joint: str = ": "
+
+    def __str__(self) -> str:
+        return f"{self.subject}{self.joint}{self.what}"
+
+
 @dataclass(frozen=True)
 class SlicePlan:
     """A change of slices, and what the members must show in the end."""
@@ -66,7 +77,7 @@ class SlicePlan:
     id: str = ""  # the blueprint to apply or delete
     blueprint: Blueprint | None = None
     documents: Sequence[Document] = ()  # the blueprints in the cluster
-    differences: Mapping[str, str] = field(default_factory=dict)  # slice or blueprint -> in words
+    differences: Sequence[Change] = ()
 
     # By artifact. A slice that must go has no instances.
     before: Mapping[str, Slice] = field(default_factory=dict)
@@ -81,7 +92,7 @@ class SlicePlan:
 
     @property
     def changes(self) -> list[str]:
-        return list(self.differences.values())
+        return list(map(str, self.differences))
 
     @property
     def applies(self) -> bool:
@@ -176,11 +187,11 @@ def plan_scale(
     plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed, away)
     if now.instances == instances:
         return replace(plan, artifact=artifact)
-    differences = {artifact: f"{artifact}: {now.instances} -> {instances}"}
+    what = f"{now.instances} -> {instances}"
     if minimum < now.minimum:
-        differences[artifact] += f", and its minimum {now.minimum} -> {minimum}"
+        what += f", and its minimum {now.minimum} -> {minimum}"
         plan = replace(plan, new_minimum=minimum)
-    return replace(plan, step="scale", artifact=artifact, differences=differences)
+    return replace(plan, step="scale", artifact=artifact, differences=[Change(artifact, what)])
 
 
 def plan_apply(
@@ -194,18 +205,18 @@ def plan_apply(
     own = next((d for d in documents if d.id == blueprint.id), Document(blueprint.id, {}))
     findings = list(_owned_by_others(blueprint, documents))
     unmatched = {base(artifact): artifact for artifact in own.slices}
-    differences = {}
+    differences = []
     removed = []
     for entry in blueprint.slices:
         previous = unmatched.pop(base(entry.artifact), entry.artifact)
         if previous != entry.artifact:
             findings.append(_swap(entry.artifact, previous))
             removed.append(previous)
-            differences[previous] = f"{previous} -> {entry.artifact.rpartition(':')[2]}"
+            differences.append(Change(previous, entry.artifact.rpartition(":")[2], " -> "))
         elif difference := _difference(seen, own, entry):
-            differences[entry.artifact] = f"{entry.artifact}: {difference}"
+            differences.append(Change(entry.artifact, difference))
     dropped = sorted(unmatched.values())
-    differences.update({artifact: f"{artifact}: removed" for artifact in dropped})
+    differences += [Change(artifact, "removed") for artifact in dropped]
     must_delete = dropped and STAY not in allowed  # only a deleted blueprint loses slices
     step: Literal["none", "apply", "replace"] = "apply" if differences else "none"
     if must_delete:
@@ -234,7 +245,7 @@ def plan_delete(seen: Layout, documents: Sequence[Document], identity: str) -> S
         for d in others
         for artifact in sorted(d.dependencies & set(own.slices))
     ]
-    differences = {identity: f"{identity}: removed, with {', '.join(removed) or 'no slices'}"}
+    differences = [Change(identity, f"removed, with {', '.join(removed) or 'no slices'}")]
     plan = _placed(seen, (), removed, findings)
     return replace(plan, step="delete", id=identity, differences=differences)
 

@@ -23,7 +23,7 @@ from ...cluster.count_rule import unheld_subscribers
 from ...cluster.migrations import Schema, earlier_baselines, pending, still_migrating
 from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
-from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
+from ...cluster.slice_plan import ALLOWABLE, Change, Policy, SlicePlan
 from ...host.jars.slice_jar import BlueprintJar
 from ..route_security import refused_overrides
 from ..session import Session
@@ -184,8 +184,8 @@ def _plan_slices(
     """Plan as if the leftovers were deleted already."""
     remaining = [replace(d, slices={}) if d.id in leftovers else d for d in documents]
     plan = plan_blueprint(session, blueprint, policy, remaining)
-    removals = {identity: f"{identity}: removed, an earlier version" for identity in leftovers}
-    return replace(plan, differences={**plan.differences, **removals})
+    removals = [Change(identity, "removed, an earlier version") for identity in leftovers]
+    return replace(plan, differences=[*plan.differences, *removals])
 
 
 def _read_settings(session: Session) -> list[MemberSettings]:

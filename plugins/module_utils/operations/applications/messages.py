@@ -18,7 +18,7 @@ from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base
 from ...cluster.refusals import causes_first
 from ...cluster.report import columns, short, some
-from ...cluster.slice_plan import SlicePlan
+from ...cluster.slice_plan import Change, SlicePlan
 from .. import via_leader
 
 OFTEN = 3  # from so many times on, a group is said once
@@ -57,7 +57,7 @@ def group_once(lines: Sequence[str]) -> list[str]:
 def summary(name: str, verb: str, plan: SlicePlan) -> str:
     """Say what happens to a slice or blueprint: one sentence for a few slices, else a table."""
     if len(plan.slices) < OFTEN:
-        changes = [change.removeprefix(f"{name}: ") for change in plan.changes]
+        changes = [one.what if one.subject == name else str(one) for one in plan.differences]
         return f"{name} {verb}: {'; '.join(changes)}."
     return "\n".join([f"{name} {verb}.", *change_lines(plan, name.partition(":")[0])])
 
@@ -74,8 +74,10 @@ def still_unloading(places: Collection[tuple[str, str]]) -> list[str]:
 
 def change_lines(plan: SlicePlan, group: str) -> list[str]:
     """A table of the slices that change, and the other changes. ``group``: was said already."""
-    differences = dict.fromkeys(plan.gone, "") if plan.step == "delete" else plan.differences
-    changed = sorted({base(subject) for subject in differences if subject in plan.wanted})
+    changes = (
+        [Change(gone, "") for gone in plan.gone] if plan.step == "delete" else plan.differences
+    )
+    changed = sorted({base(change.subject) for change in changes if change.subject in plan.wanted})
     former = {base(a): (_version(a), count) for a, count in plan.running.items()}
     new = {base(a): (_version(a), s.instances) for a, s in plan.slices.items() if s.instances}
     rows = [["SLICE", "FROM", "TO", "INSTANCES"]]
@@ -83,7 +85,7 @@ def change_lines(plan: SlicePlan, group: str) -> list[str]:
         (old_version, had), (version, has) = former.get(name, ("-", 0)), new.get(name, ("-", 0))
         count = str(has) if had in (0, has) else "%d -> %d" % (had, has)
         rows.append([name.removeprefix(group + ":"), old_version, version, count])
-    others = [f"{change}." for subject, change in differences.items() if subject not in plan.wanted]
+    others = [f"{change}." for change in changes if change.subject not in plan.wanted]
     return [*(columns(rows) if changed else ()), *others]
 
 

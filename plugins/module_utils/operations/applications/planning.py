@@ -22,6 +22,7 @@ from ...cluster.look import Layout, Look
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short, some
 from ...cluster.slice_plan import (
+    Change,
     Policy,
     SlicePlan,
     members_away,
@@ -97,7 +98,7 @@ def plan_blueprint(
     """``documents``: the blueprints in the cluster."""
     plan = compare_blueprint(session, blueprint, policy, documents)
     if plan.wanted and not plan.changes:
-        differences = {plan.id: f"{plan.id}: other settings than slices"}
+        differences = [Change(plan.id, "other settings than slices")]
         again = replace(plan, step="apply", differences=differences)
         if _has_other_settings(session, plan, blueprint) or _can_store_missing_file(
             session, again, blueprint
