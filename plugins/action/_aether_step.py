@@ -25,7 +25,7 @@ from ..plugin_utils.run.build_step import (
 )
 from ..plugin_utils.run.steps_left import steps_left
 from ..plugin_utils.run.urgent_restart import build_own_part
-from ..plugin_utils.run_state import HostResults, RunState
+from ..plugin_utils.run_state import RunState
 
 
 class ActionModule(ActionBase):
@@ -58,7 +58,7 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(with_code(message, "bad_input"))
         step = build_own_part(run, planned, variables)
         is_postponed = step.waits and steps_left(run.hostvars, run.host, step.play)
-        if not (is_postponed or HostResults(variables).stage):  # a switchover has its own steps
+        if step.shows_number and not is_postponed:
             verb = "maintain" if step.reboot else step.hook_action
             verb = verb if step.action else planned.action
             self._say(f"Starting step {step.number} of {step.count}: {verb} {step.node}")

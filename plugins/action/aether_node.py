@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -24,16 +23,12 @@ from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.run.heartbeat import Heartbeat
 from ..plugin_utils.run.started_members import StartedMembers, in_sync
 from ..plugin_utils.run.turn import Turn
-from ..plugin_utils.run_state import HostResults
 
 CHANGES = ("started", "restarted", "stopped")
 SECOND_OPINION = 3.0  # seconds
-STEP_NUMBER = re.compile(r"^Step \d+ of \d+( done)?: ")
 
 
 class ActionModule(OperationAction):
-    _is_in_switchover = False
-
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         """Renew the maintenance mark that this task will set, until _aether_balancer removes it."""
         given = self._task.args.get("step")
@@ -44,13 +39,8 @@ class ActionModule(OperationAction):
         # The role reads this key without a default, so that a misspelling is an error.
         return {"falls_back": False, **result} if step.has_short_list else result
 
-    def as_shown(self, line: str) -> str:
-        """The steps of a switchover have numbers of their own."""
-        return STEP_NUMBER.sub("", line) if self._is_in_switchover else line
-
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         """Make the files as late as possible: patches may have changed the host's Java."""
-        self._is_in_switchover = bool(HostResults(inventory.here).stage)
         if "service" in arguments or not isinstance(arguments.get("step"), dict):
             return arguments
         step = MemberStep.from_data(arguments["step"])

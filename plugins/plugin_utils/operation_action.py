@@ -108,10 +108,6 @@ class OperationAction(ActionBase):
         """Add to the operation's result what only the controller can do."""
         return outcome
 
-    def as_shown(self, line: str) -> str:
-        """Return a line of the operation's progress as the user is to read it."""
-        return line
-
     @property
     def is_sent(self) -> bool:
         """Whether the task itself asks to run on a host."""
@@ -259,7 +255,7 @@ class OperationAction(ActionBase):
 
     def _progress(self, line: str) -> None:
         """Print one line on stderr, because some callbacks print JSON on stdout."""
-        Display().display(fitted(f"    {self.as_shown(line)}"), stderr=True)
+        Display().display(fitted(f"    {line}"), stderr=True)
 
     def _run_on_way(
         self, via: str, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any

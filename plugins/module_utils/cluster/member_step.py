@@ -69,6 +69,7 @@ class MemberStep(Step):
     has_jars: bool = False  # the plan has just found the JARs of all slices on this host
 
     # What the role does, in its order
+    shows_number: bool = True  # the steps of a switchover have numbers of their own
     waits: bool = False  # for aether_pause and aether_window
     quorum_before: tuple[str, ...] = ()  # the members to ask; empty for no check
     renews_lock: bool = False
@@ -135,6 +136,11 @@ class MemberStep(Step):
     @property
     def returns_after_restart(self) -> bool:
         return self.action == "restart" and self.returns_to_balancer
+
+    def numbered(self, text: str, is_done: bool) -> str:
+        """Make the line of progress at the end of the step."""
+        number = f"Step {self.number} of {self.count}{' done' if is_done else ''}"
+        return f"{number}: {text}" if self.shows_number else text
 
     def as_data(self) -> Data:
         graceful = asdict(self.graceful) if self.graceful else {}

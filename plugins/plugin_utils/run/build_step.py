@@ -69,6 +69,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         lock=lock.on(run.host) if lock else {},
         lost=_lost_hosts(variables),
         has_jars=planned.drain and stops_soon and _has_just_found_jars(run),
+        shows_number=not HostResults(variables).stage,
         waits=waits,
         quorum_before=planned.running if checks_quorum else (),
         quorum_after=planned.running_after if checks_quorum else (),

@@ -197,14 +197,14 @@ class NodeChange:
         """``text``: the task's message, which serves where no node has started."""
         step = self.step
         if self.session.check_mode:
-            self.session.say(f"Step {step.number} of {step.count}: {text}")
+            self.session.say(step.numbered(text, is_done=False))
             return
         if has_started:
             outcomes = {"form": "is started", "restart": "is back and in sync"}
             text = f"{self.name} {outcomes.get(step.action, 'is in sync')}"
         starts = f", {self.starts} starts" if self.starts > 1 else ""
         effort = f"{time.monotonic() - self.began:.0f} s{starts}"
-        self.session.say(f"Step {step.number} of {step.count} done: {text.rstrip('.')} ({effort}).")
+        self.session.say(step.numbered(f"{text.rstrip('.')} ({effort}).", is_done=True))
 
     @finished_first()  # the host would go on, and nobody would know how long
     def on_host(self, **options: Any) -> Data:

@@ -83,8 +83,7 @@ class NodeChange:
         else:
             text = self.form() if step.action == "form" else self.replace()
         if step.count:
-            done = "" if session.check_mode else " done"
-            session.say(f"Step {step.number} of {step.count}{done}: {text}")
+            session.say(step.numbered(text, is_done=not session.check_mode))
         look = session.last if session.last.views else None
         return common_result(
             session,

@@ -66,6 +66,14 @@ def test_a_member_that_stops_for_a_repair_is_not_purged(members, is_purged):
     assert NodeFiles({"aether_purge": True}, step).service()["purge"] is is_purged
 
 
+@pytest.mark.parametrize(
+    ("variables", "line"), [({}, "Step 2 of 3 done: Up."), ({"aether__stage": "form"}, "Up.")]
+)
+def test_only_a_switchover_leaves_out_the_number_of_a_step(variables, line):
+    step = replace(built(variables), number=2, count=3)
+    assert step.numbered("Up.", is_done=True) == line
+
+
 def test_a_step_knows_the_hosts_that_the_play_has_lost():
     assert built({"ansible_play_hosts_all": THREE, "ansible_play_hosts": THREE[1:]}).lost == ("n1",)
 
