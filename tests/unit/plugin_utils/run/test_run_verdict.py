@@ -182,3 +182,55 @@ def test_only_a_change_reports_the_repairs_of_the_run(monkeypatch, tmp_path):
         run_end.RepairLog(str(tmp_path)).note(damage)
     assert end_of(PLAN).repairs[0].startswith("Repaired routes")
     assert end_of(None).repairs == []
+
+
+@pytest.mark.parametrize(
+    ("plan", "variables", "left", "fails"),
+    [
+        (PLAN, {}, None, True),
+        (PLAN, DRY_RUN, None, False),
+        (PLAN, {}, LEFT, False),
+        (None, DRY_RUN, None, True),
+    ],
+)
+def test_an_open_route_fails_the_run_unless_steps_are_left(plan, variables, left, fails):
+    end = end_of(plan, variables, status={"routes": {"open": ["GET /admin is open."]}}, left=left)
+    assert end.msg == ("GET /admin is open. [open_route]" if fails else "")
+
+
+def test_a_dry_run_predicts_that_a_member_stays_down():
+    plan = {**PLAN, "stays_down": ["n3"]}
+    dry_end = end_of(plan, DRY_RUN)
+    assert "no step starts n3" in dry_end.msg and not dry_end.awaits_members
+    real_end = end_of(plan)
+    assert real_end.msg == "" and real_end.awaits_members
+
+
+@pytest.mark.parametrize(("plan", "message"), [(None, "Cut off. [unfinished_deploy]"), (PLAN, "")])
+def test_an_unfinished_deployment_fails_only_verify(plan, message):
+    assert end_of(plan, status={"unfinished_deployments": ["Cut off."]}).msg == message
+
+
+@pytest.mark.parametrize(
+    ("variables", "delegated"),
+    [
+        ({**GRACEFUL, "aether_before_member": "hook.yml"}, []),
+        ({**PLAIN, "aether_before_member": "hook.yml"}, STUCK["restart"]),
+        (GRACEFUL, STUCK["restart"]),
+    ],
+)
+def test_a_graceful_restart_with_hooks_is_not_delegated(variables, delegated):
+    assert end_of(PLAN, variables, health=STUCK).delegated_restarts == delegated
+
+
+@pytest.mark.parametrize(
+    ("counts", "are_set"),
+    [({}, False), ({"counts_first": {CART: 2}}, True), ({"counts_last": {CART: 2}}, True)],
+)
+def test_counts_are_set_only_if_the_plan_has_some(counts, are_set):
+    assert end_of({**PLAN, "slice_instances": None, **counts}).sets_counts is are_set
+
+
+@pytest.mark.parametrize(("change", "has_shrunk"), [("remove", True), ("add", False)])
+def test_only_a_removal_has_shrunk_the_cluster(change, has_shrunk):
+    assert end_of({**PLAN, "change": change}).has_shrunk is has_shrunk
