@@ -338,16 +338,14 @@ def test_a_drain_that_does_not_end(five):
     assert {h for h in FIVE if lab.started(h) != before[h]} == {host}
 
 
-@pytest.mark.fault("known beforehand", "a slice runs on every member: the drained one has no other place")
+@pytest.mark.fault("known beforehand", "a slice runs on every member: its raised count is lowered for the drain", then=None)
 def test_room_is_made_for_a_slice(five):
     lab, checkout = five, "org.example:checkout:1.0.0"
     lab.request("POST", "n1", "/api/scale", json.dumps({"artifact": checkout, "instances": 5}))
     lab.wait(lambda: lab.active("n1") == 7, "the slice to run on every member")
     given = dict(aether_remove="n5", aether_yes=True, aether_keep_lists=True, aether_drain="always")
-    refused = lab.play("remove_node", FIVE, ok=False, given=given)
-    assert "no free member: all 5 run %s" % checkout in refused.text and "make_room" in refused.text and lab.runs("n5"), refused.tail()
     with lab.witness(baseline=FOUR) as witness:
-        lab.play("remove_node", FIVE, given=dict(given, aether_make_room=True))
+        lab.play("remove_node", FIVE, given=given)
     lab.judge(witness)
     assert lab.active("n1") == 6 and not lab.enabled("n5")
 
