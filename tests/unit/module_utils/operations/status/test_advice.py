@@ -764,12 +764,12 @@ def inventory_wants_more_than_the_file(april):
 
 
 @case("unheld_count")
-def scaled_down_and_up_without_the_inventory(april):
+def scaled_up_without_the_collection(april):
     april.counts = {"slice_instances": "80%"}
     write_without_a_minimum(april)
     april.deploy(april.file)
-    for count in (2, 3):
-        april.scale_slices(CART, count)
+    april.scale_slices(CART, 2)
+    april.cluster.scale("cart", 3)
     yield
 
 
