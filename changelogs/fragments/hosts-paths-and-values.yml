@@ -31,3 +31,5 @@ bugfixes:
   - A path with a blank in ``aether_jars`` or ``aether_blueprint_files`` is no longer split.
   - A slash in ``aether_cluster_name`` no longer puts saved states one folder deeper.
   - A relative ``aether_download_dir`` is in the working directory, and not in the collection.
+  - aether_info - ``check_path`` works with ``endpoints`` that have no ids.
+  - The role ``aether_tls`` reads the connection options in a play's ``environment``.
