@@ -70,7 +70,8 @@ def reach_findings(entries: Sequence[Entry]) -> Iterator[Finding]:
                 text = UNTESTED % ("gossip", port["port"])
                 yield Finding("not_judged", text, node=entry["host"], level=NOTE)
     by_host = {entry["host"]: entry for entry in entries}
-    probes = [(e["host"], p) for e in entries for p in e["probes"]]
+    # An earlier play may have tested the way to a host that this one has not looked at.
+    probes = [(e["host"], p) for e in entries for p in e["probes"] if p["host"] in by_host]
     yield from unlisted_sources(by_host, probes)
     held_back = [(h, p) for h, p in probes if is_held_back(by_host[h], by_host[p["host"]], p)]
     yield from not_tested(held_back)

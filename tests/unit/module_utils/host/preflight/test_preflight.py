@@ -179,6 +179,14 @@ def test_the_command_opens_all_blocked_ports():
     assert found.level == ERROR and found.sentence.endswith(f"--permanent {rules}")
 
 
+@pytest.mark.parametrize("is_closed", [False, True])
+@pytest.mark.parametrize("state", ["free", "service"])
+def test_the_way_to_a_host_outside_of_the_play_is_not_judged(state, is_closed):
+    entries = hosts(3, state)
+    Network(lambda a, b, protocol, port: is_closed and b == "n3").carry(entries)
+    assert [found for found in reach_findings(entries[:2]) if found.level != NOTE] == []
+
+
 def test_the_command_names_the_interfaces_of_a_host_that_has_a_name():
     entries = hosts(3, address="n2.example.org", facts={"firewall": {"addresses": ["10.0.0.2", "fd00::2"], "admitted": None}})
     Network(lambda a, b, protocol, port: (a, b, port) == ("n2", "n1", 8080)).carry(entries)
