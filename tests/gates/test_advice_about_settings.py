@@ -92,7 +92,7 @@ def test_a_port_of_another_process_is_refused(hosts):
     hosts["n2"].write("/proc/net/tcp", hosts["n2"].read("/proc/net/tcp") + socket)
     hosts.host_variables["n2"]["aether_app_http_port"] = port
     refusal = refusal_of(hosts.run(RESTART))
-    assert f"n2: aether_app_http_port changes to {port}/tcp, which another process" in refusal
+    assert f"n2: aether_app_http_port changes to {port}/tcp, but that port is in use" in refusal
 
 
 def test_the_application_gets_the_management_port_in_two_runs(hosts):
