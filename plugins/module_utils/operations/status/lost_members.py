@@ -31,7 +31,7 @@ OTHER_MEMBERS = {
 CAUSES = {
     "former_address": {"not_replaced"},
     "former_addresses": {"not_replaced"},
-    "firewall": {*OTHER_MEMBERS, "former_address", "former_addresses"},
+    "firewall": {*OTHER_MEMBERS, "former_addresses"},
 }
 
 
