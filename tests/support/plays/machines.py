@@ -151,6 +151,7 @@ class AprilMachines(Machines, ReadmePlays):
         self.wanted_release = RELEASE
         self._steps_left = math.inf
         self._is_status = False  # only that playbook compares the packet filters
+        self._admitted = set()  # the peers for which the last change has renewed them
         super().__init__(folder, patches, size, heap_mb=2048)
         for machine in self.machines.values():
             machine.peers = [self._peer(entry) for entry in self.inventory.values()]
@@ -259,6 +260,9 @@ class AprilMachines(Machines, ReadmePlays):
     def _peer(self, entry):
         return f"{entry.id}:{self.address(entry.machine)}"
 
+    def _peers(self):
+        return set(map(self._peer, self.inventory.values()))
+
     def _endpoint(self, entry):
         self.address(entry.machine)
         return f"{entry.id}=http://127.0.0.1:{self.ports[entry.machine][1]}"
@@ -287,7 +291,8 @@ class AprilMachines(Machines, ReadmePlays):
         seen.update(written, node_id=machine.id)
         seen.update(release=machine.release, jar_releases={"current": JAR}, has_drains=True)
         seen["running_jar"] = seen["running_jar"].replace(RELEASE, machine.release)
-        admits_others = not set(machine.peers) <= set(map(self._peer, self.inventory.values()))
+        peers = self._peers()
+        admits_others = not set(machine.peers) <= peers and self._admitted != peers
         facts["filter_problem"] = FILTER_OUTDATED if admits_others and self._is_status else ""
         return {**facts, "seen": seen, "wanted": wanted, "installed_id": machine.id}
 
@@ -317,6 +322,7 @@ class AprilMachines(Machines, ReadmePlays):
         """Also restart the members that only that helps. A dry run has nothing to verify."""
         if self.last.is_dry:
             return []
+        self._admitted = self._peers()
         members = self.last.plan["members"]
         try:
             self.task(quorum_check, require="complete", members=members, timeout=2)
