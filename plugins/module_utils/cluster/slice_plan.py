@@ -59,10 +59,11 @@ class Change(NamedTuple):
 
     subject: str
     what: str
-    joint: str = ": "
+    is_replaced: bool = False  # ``what`` is then the new version
 
     def __str__(self) -> str:
-        return f"{self.subject}{self.joint}{self.what}"
+        separator = " -> " if self.is_replaced else ": "
+        return f"{self.subject}{separator}{self.what}"
 
 
 @dataclass(frozen=True)
@@ -212,7 +213,8 @@ def plan_apply(
         if previous != entry.artifact:
             findings.append(_swap(entry.artifact, previous))
             removed.append(previous)
-            differences.append(Change(previous, entry.artifact.rpartition(":")[2], " -> "))
+            version = entry.artifact.rpartition(":")[2]
+            differences.append(Change(previous, version, is_replaced=True))
         elif difference := _difference(seen, own, entry):
             differences.append(Change(entry.artifact, difference))
     dropped = sorted(unmatched.values())

@@ -18,7 +18,7 @@ from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base
 from ...cluster.refusals import causes_first
 from ...cluster.report import columns, short, some
-from ...cluster.slice_plan import Change, SlicePlan
+from ...cluster.slice_plan import SlicePlan
 from .. import via_leader
 
 OFTEN = 3  # from so many times on, a group is said once
@@ -57,7 +57,10 @@ def group_once(lines: Sequence[str]) -> list[str]:
 def summary(name: str, verb: str, plan: SlicePlan) -> str:
     """Say what happens to a slice or blueprint: one sentence for a few slices, else a table."""
     if len(plan.slices) < OFTEN:
-        changes = [one.what if one.subject == name else str(one) for one in plan.differences]
+        changes = [
+            one.what if one.subject == name and not one.is_replaced else str(one)
+            for one in plan.differences
+        ]
         return f"{name} {verb}: {'; '.join(changes)}."
     return "\n".join([f"{name} {verb}.", *change_lines(plan, name.partition(":")[0])])
 
@@ -74,10 +77,9 @@ def still_unloading(places: Collection[tuple[str, str]]) -> list[str]:
 
 def change_lines(plan: SlicePlan, group: str) -> list[str]:
     """A table of the slices that change, and the other changes. ``group``: was said already."""
-    changes = (
-        [Change(gone, "") for gone in plan.gone] if plan.step == "delete" else plan.differences
-    )
-    changed = sorted({base(change.subject) for change in changes if change.subject in plan.wanted})
+    changes = () if plan.step == "delete" else plan.differences
+    subjects = plan.gone if plan.step == "delete" else [change.subject for change in changes]
+    changed = sorted({base(subject) for subject in subjects if subject in plan.wanted})
     former = {base(a): (_version(a), count) for a, count in plan.running.items()}
     new = {base(a): (_version(a), s.instances) for a, s in plan.slices.items() if s.instances}
     rows = [["SLICE", "FROM", "TO", "INSTANCES"]]
