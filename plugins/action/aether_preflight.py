@@ -6,16 +6,14 @@
 
 from __future__ import annotations
 
-import os
-
 from ..module_utils.basics.errors import Data
-from ..plugin_utils.ansible_compat.connections import environment_of
 from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.hosts.facts import for_preflight
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.key_rotation import lockout, overridden_key
 from ..plugin_utils.inventory.variables import value_of
+from ..plugin_utils.operation_action import options_of_environment
 from ..plugin_utils.run_state import HostResults
 
 
@@ -29,7 +27,7 @@ class ActionModule(HostsAction):
             return hosts
         problems = certificate_problems(self, inventory, arguments, hosts)
         can_be_asked = any(host["facts"] and host["facts"]["active"] for host in hosts)
-        key_warning = overridden_key(inventory, {**os.environ, **environment_of(self)})
+        key_warning = overridden_key(inventory, options_of_environment(self).get("api_key"))
         for host in hosts:
             host["key_warning"] = key_warning
             problem = problems.get(host["host"])

@@ -50,9 +50,8 @@ def key_of_playbooks(inventory: Inventory) -> str:
     return os.environ.get("AETHER_API_KEY") or inventory.access().get("api_key", "")
 
 
-def overridden_key(inventory: Inventory, environment: Mapping[str, str]) -> str:
+def overridden_key(inventory: Inventory, of_environment: str | None) -> str:
     """Warn, without any key, if AETHER_API_KEY takes the place of another aether_api_key."""
-    of_environment = environment.get("AETHER_API_KEY")
     of_inventory = inventory.options_of(["api_key"], *inventory.nodes).get("api_key")
     is_overridden = of_environment and of_inventory and of_environment != of_inventory
     return OVERRIDDEN if is_overridden else ""

@@ -49,16 +49,16 @@ def test_the_environment_wins(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("variables", "environment", "warns"),
+    ("variables", "of_environment", "warns"),
     [
-        ({"api_key": ADMIN["key"]}, {"AETHER_API_KEY": NEXT["key"]}, True),
-        ({"api_key": ADMIN["key"]}, {"AETHER_API_KEY": ADMIN["key"]}, False),
-        ({"api_key": ADMIN["key"]}, {"AETHER_API_KEY": ""}, False),
-        ({}, {"AETHER_API_KEY": NEXT["key"]}, False),
+        ({"api_key": ADMIN["key"]}, NEXT["key"], True),
+        ({"api_key": ADMIN["key"]}, ADMIN["key"], False),
+        ({"api_key": ADMIN["key"]}, None, False),
+        ({}, NEXT["key"], False),
     ],
 )
-def test_only_two_different_keys_get_a_warning(variables, environment, warns):
-    assert bool(overridden_key(inventory_with(**variables), environment)) is warns
+def test_only_two_different_keys_get_a_warning(variables, of_environment, warns):
+    assert bool(overridden_key(inventory_with(**variables), of_environment)) is warns
 
 
 def test_only_rc4_derives_a_key_from_the_secret():
