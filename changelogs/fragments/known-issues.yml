@@ -11,7 +11,7 @@ known_issues:
     until the keepers have deployed it again.
   - >-
     In a cluster of three, members may have to stop without a drain, as when each runs every slice, or one gets a new
-    address. The plan names them. Use ``switchover`` if no request may fail.
+    address. The plan names them. ``switchover`` avoids such stops.
   - On three members, a stale entry of Aether can delay a step by up to 400 seconds.
   - >-
     With an OPERATOR key on the April builds, each changed blueprint leaves a JAR of about 1 KB in the cluster's
