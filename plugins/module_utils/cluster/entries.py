@@ -67,7 +67,10 @@ class Entries:
         now, answering = time.monotonic(), sum(view.answers for view in views)
         told = Counter(entry for view in views for entry in {*view.instances})
         self._note(told, now)
-        self.notes, self.missing, self.unproven, self.contradicted = {}, {}, set(), False
+        self.notes = {}
+        self.missing = {}
+        self.unproven = set()
+        self.contradicted = False
         self.lingering = set()
         self.shown_by = {}
         self.unloaded = {}

@@ -55,6 +55,8 @@ class MemberStep(Step):
     plugin_utils/run/build_step.py builds it. The defaults are those of a task without that.
     """
 
+    shows_number: bool = True  # the steps of a switchover have numbers of their own
+
     # The node's files
     api: str = ""  # of the Aether version that it starts with
     group: str = "aether"  # of its user, unless the inventory names one
@@ -69,7 +71,6 @@ class MemberStep(Step):
     has_jars: bool = False  # the plan has just found the JARs of all slices on this host
 
     # What the role does, in its order
-    shows_number: bool = True  # the steps of a switchover have numbers of their own
     waits: bool = False  # for aether_pause and aether_window
     quorum_before: tuple[str, ...] = ()  # the members to ask; empty for no check
     renews_lock: bool = False

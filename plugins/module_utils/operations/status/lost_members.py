@@ -27,7 +27,7 @@ OTHER_MEMBERS = {
     *("not_added", "not_in_inventory", "not_removed", "not_replaced", "still_alive", "id_changed"),
     *("outdated_node", "lost_hosts", "lost_members", "lost_for_good", "foreign", "wrong_id"),
 }
-# Finding -> those that cause it. Its own playbook would refuse beside them.
+# The code of a finding -> the codes that must be fixed first, because its playbook would refuse.
 CAUSES = {
     "former_address": {"not_replaced"},
     "former_addresses": {"not_replaced"},
@@ -101,7 +101,10 @@ def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> Find
 
 
 def without_effects(to_fix: Sequence[Finding]) -> list[Finding]:
-    """Leave out each finding whose cause is shown. That of open ports only moves behind it."""
+    """Leave out each finding whose cause is shown.
+
+    A missing packet filter leaves the ports open, so its finding stays, after all others.
+    """
     shown = {entry.code for entry in to_fix}
     effects = [entry for entry in to_fix if not shown.isdisjoint(CAUSES.get(entry.code, ()))]
     open_ports = [entry for entry in effects if entry.evidence == FILTER_MISSING]
