@@ -23,6 +23,7 @@ PLUGINS = "ansible_collections.pragmatica.aether.plugins."
 RELEASED = yaml.safe_load(Path(__file__).with_name("public_names.yml").read_text(encoding="utf-8"))
 DOCUMENTED = set((ROOT / "tests/released/documented_names.txt").read_text("utf-8").splitlines())
 FRAGMENTS = list((ROOT / "changelogs" / "fragments").glob("*.yml"))
+PRIVATE = " option names_variables"  # only the collection's own tasks set it
 
 
 def documentation(module):
@@ -159,5 +160,5 @@ def test_no_file_of_tasks_is_gone():
 @pytest.mark.skipif(FRAGMENTS, reason="the next release is not made yet")
 def test_the_names_of_a_release_are_listed(metrics):
     """Playbooks and roles that are only parts have no prefix, so they cannot be told apart."""
-    new = present_names(metrics) - DOCUMENTED
+    new = {name for name in present_names(metrics) - DOCUMENTED if not name.endswith(PRIVATE)}
     assert sorted(name for name in new if not name.startswith(("play ", "role "))) == []
