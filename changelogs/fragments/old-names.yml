@@ -7,7 +7,7 @@ removed_features:
     prefix ``aether_``, such as ``blueprint`` and ``instances``; ``aether_keeper_packages``, and the
     options and variables of 0.1.0; ``aether_group`` as the node's Unix group (use
     ``aether_user_group``); the value ``unsound`` (use ``unhealthy``); the result keys ``sound``,
-    ``voters``, ``has_state`` and ``failure.kinds`` (use ``healthy``, ``ids``, ``in_sync`` and
+    ``voters``, ``has_state`` (of ``aether_node``) and ``failure.kinds`` (use ``healthy``, ``ids``, ``in_sync`` and
     ``failure.kind``); the option ``artifacts`` of ``aether_node``; the environment variable
     ``AETHER_VOTERS`` (use ``AETHER_MEMBERS``); the metrics ``aether_member_sound``,
     ``aether_cluster_voters`` and ``aether_cluster_sound_members`` (use ``aether_member_healthy``,
