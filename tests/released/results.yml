@@ -85,12 +85,14 @@ Look at the cluster:
     lost_messages: []
     problems: []
     extra_instances: []
+    open: []
   settled: bool
   slice_table: *id002
   slices: &id010
     '*': []
   table: *id002
   troubles: *id001
+  unfinished_deployments: *id001
   unsettled: *id001
   waited: &id011 {seconds: float, polls: int}
 Show the cluster:
@@ -150,6 +152,7 @@ Find busy nodes:
   slices: *id010
   table: *id002
   troubles: *id001
+  unfinished_deployments: *id001
   unsettled: *id001
   waited: *id011
 Wait until the cluster is complete and has no alerts:
@@ -206,6 +209,7 @@ Wait until the cluster is complete and has no alerts:
   slices: *id010
   table: *id002
   troubles: *id001
+  unfinished_deployments: *id001
   unsettled: *id001
   waited: *id011
 Check that the cluster has a majority:
