@@ -5,6 +5,7 @@
 """Plays on a cluster whose route tables another application has emptied."""
 
 import json
+import re
 
 import pytest
 from client import failure
@@ -65,7 +66,8 @@ def test_a_member_that_only_a_restart_helps_leaves_the_balancer_first(lab):
     for host in THREE:
         lab.switch_now(host, lost_activations=0)
     text = lab.play("site", THREE, aether_graceful=True, aether_balancer_delay=1).text
-    assert "leaves the load balancer" in text.partition("Only a restart helps")[2]
+    restart = text.partition("Only a restart helps")[2]
+    assert re.search(r"Take the member out of the load balancer\] \*+ changed", restart)
     assert lab.active("n1") == 3 and not failing(lab)
 
 
