@@ -58,7 +58,7 @@ def test_its_state_comes_back_on_fresh_hosts(own_lab, former):
     lab = own_lab
     lab.more = {"ANSIBLE_COLLECTIONS_PATH": str(former)}
     lab.play("site", THREE)
-    lab.play("deploy", THREE, "-e", "aether_blueprint=%s/shop.toml" % lab.folder)
+    lab.play("deploy", THREE, "-e", "blueprint=%s/shop.toml" % lab.folder)  # its name in 0.3.2
     wait_until_saved_with_jar(lab)
 
     lab.more, started = {}, [lab.started(host) for host in THREE]
