@@ -1,8 +1,8 @@
 ---
 known_issues:
   - >-
-    On real nodes of the April candidate, one of two growths wrote rows twice, and one of two replacements failed 66
-    requests, where our limit is 60. ``docs/real.md`` has all runs.
+    On real nodes of the April candidate, three of six changes missed our limits. A growth failed 14 requests, a removal
+    lost 14 messages, and twice a slice had only one instance for some seconds. See ``docs/real.md``.
   - >-
     Aether can lose single messages, above all when it unloads a subscriber. ``docs/site/lost-messages.md`` lists the
     losses that the collection cannot prevent.
