@@ -28,11 +28,12 @@ VALUES = {
 def kept_overrides(cluster: Cluster) -> Iterator[None]:
     """Set the overrides. Raises ScenarioFailed unless each member shows them after the block."""
     first = next(iter(cluster.members.values()))
+    path = f"{cluster.API}/config"
     for name, value in VALUES.items():
-        cluster.lab.request("POST", first, "/api/config", json.dumps({"key": name, "value": value}))
+        cluster.lab.request("POST", first, path, json.dumps({"key": name, "value": value}))
     yield
     for node, host in cluster.members.items():
-        shown = cluster.lab.get(host, "/api/config/overrides")
+        shown = cluster.lab.get(host, f"{path}/overrides")
         changed = {name: shown.get(name) for name in VALUES if shown.get(name) != VALUES[name]}
         if changed:
             raise ScenarioFailed(f"{node} shows other overrides than before: {changed!r}")

@@ -19,12 +19,21 @@ SCENARIOS = (
     *("rehearse", "form", "blueprint", "save-and-restore", "full-restart"),
     *("grow-to-5", "roll", "shrink-to-3"),
 )
-GIVEN = json.dumps({"aether_cluster_secret": "a secret for sandbox hosts", "aether_yes": True})
+# The packet filter lets HAProxy reach only the keepers' health check.
+GIVEN = json.dumps(
+    {
+        "aether_cluster_secret": "a secret for sandbox hosts",
+        "aether_keeper": True,
+        "aether_yes": True,
+    }
+)
 THRESHOLD = {"metric": "cpu.usage", "warning": 0.6, "critical": 0.85}
 DOWNTIME = "There is a downtime"
 
 
 class Rc4Cluster(Cluster):
+    API = "/api/v1"
+
     def __init__(self, *given):
         super().__init__(*given)
         text = self.blueprint.read_text(encoding="utf-8")
@@ -37,7 +46,7 @@ class Rc4Cluster(Cluster):
         result = self.play("deploy", members, "-e", "aether_blueprint=%s" % self.blueprint)
         if not result.code:
             host = next(iter(members.values()))
-            self.lab.request("POST", host, "/api/v1/thresholds", json.dumps(THRESHOLD))
+            self.lab.request("POST", host, f"{self.API}/thresholds", json.dumps(THRESHOLD))
         return result
 
     def measure(self, what, play, after, *arguments, inventory=None):
@@ -78,7 +87,7 @@ class Rc4Cluster(Cluster):
 
     def _faults_of(self, host, ids):
         def get(path):
-            return self.lab.get(host, "/api/v1" + path)
+            return self.lab.get(host, self.API + path)
 
         voting = get("/nodes/status/" + ids[host])["voterReconfiguration"]
         if (voting["stage"], set(voting["installedVoters"])) != ("STABLE", set(ids.values())):
