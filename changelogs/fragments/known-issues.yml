@@ -16,4 +16,4 @@ known_issues:
   - >-
     With an OPERATOR key on the April builds, each changed blueprint leaves a JAR of about 1 KB in the cluster's
     repository, which Aether cannot delete.
-  - Support of Aether 1.0.0-rc4 is a preview that has run only on simulated nodes.
+  - Support of Aether 1.0.0-rc4 is a preview. Few playbooks have run on real nodes of it, and ``rehearse`` failed there.

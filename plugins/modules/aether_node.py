@@ -37,7 +37,7 @@ notes:
     O(step), which has that id. It reserves the id, ends the old process, starts the new one, and
     waits until the cluster has closed the replacement. It cannot undo any of this. If the
     replacement stays open, the task warns in the last step of a plan, and fails in any other. This
-    follows the sources of rc4, and has not run on a real node.
+    follows the sources of rc4, and has not run on the hosts of a real cluster.
 options:
   name:
     description: >-

@@ -36,10 +36,7 @@ from scenarios import SCENARIOS  # noqa: E402
 from topics import Topic, read_topics  # noqa: E402
 
 FOLDER = ROOT / ".dev" / "real"
-OF_RC4 = (
-    "\n\nWith a JAR of 1.0.0-rc4 or later, the scenarios are:\n  %s\nThis has not yet been run with a"
-    " real JAR of that release." % ", ".join(rc4.SCENARIOS)
-)
+OF_RC4 = "\n\nWith a JAR of 1.0.0-rc4 or later, the scenarios are:\n  " + ", ".join(rc4.SCENARIOS)
 
 
 def read_requests(path: str) -> tuple[Ask, ...]:

@@ -37,7 +37,7 @@ from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
 
 UNPROVEN = (
-    "Support of Aether 1.0.0-rc4 is a preview: built from its sources, not yet run on a real node."
+    "Support of Aether 1.0.0-rc4 is a preview: few playbooks have run on real nodes of it."
     " The playbook rehearse tries it with your JAR, and touches no member."
 )
 USES_UP = (

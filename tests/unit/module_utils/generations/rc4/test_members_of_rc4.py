@@ -57,8 +57,8 @@ def order(plan):
 # --- plans
 
 
-def test_only_the_first_plan_says_that_no_real_node_was_run():
-    site, words = Site(), "built from its sources, not yet run on a real node"
+def test_only_the_first_plan_says_that_support_is_a_preview():
+    site, words = Site(), "few playbooks have run on real nodes of it"
     plan = site.plan()
     assert (plan["api"], plan["anew"], plan["new"]) == ("rc4", False, site.names)
     assert plan["steps"][0]["entries"] == ["n1-1:n1:8090", "n2-1:n2:8090", "n3-1:n3:8090"]
