@@ -105,7 +105,10 @@ def requirements(path):
 def core(version: str, release: str = "") -> Environment:
     """``release``: of Python, by default the oldest on this machine that this core supports."""
     release = release or python_for(version)
-    return Environment("core-%s-python-%s" % (version, release), ["ansible-core~=" + CORES[version][0], *requirements(ROOT / "requirements.txt")], python(release))
+    # 2.18.20 shows a deprecation for its own task that validates a role's arguments, and the
+    # tests take each deprecation for one of ours.
+    wanted = f"ansible-core~={CORES[version][0]},!=2.18.20"
+    return Environment("core-%s-python-%s" % (version, release), [wanted, *requirements(ROOT / "requirements.txt")], python(release))
 
 
 def tools() -> Environment:
