@@ -111,7 +111,8 @@ def advise(
     can_shrink = (
         not any(holds.values())
         and count == now
-        and fewer >= max(least, needed, wants["slices"])
+        and fewer >= max(least, wants["slices"])
+        and round(total / fewer, 9) < BUSY
         and (now > most or carried[now] < IDLE)
         and not any(load.is_busy for load in loads)
         and not overload(loads, [load.node for load in loads[fewer:]], restarting=True)

@@ -129,6 +129,20 @@ def test_fewer_nodes_only_where_all_are_idle_and_the_rest_carries_it_and_could_l
         assert after.action in (HOLD, IN)
 
 
+@pytest.mark.parametrize(
+    ("cpus", "action"),
+    [
+        ((0.0, 0.0, 0.7), HOLD),
+        ((0.1, 0.25, 0.35), HOLD),
+        ((0.2, 0.2, 0.3), HOLD),
+        ((0.2, 0.2, 0.29), IN),
+    ],
+)
+def test_the_remaining_node_must_stay_below_70_percent(cpus, action):
+    members = [load(f"n{number}", cpu=cpu) for number, cpu in enumerate(cpus, 1)]
+    assert advise(members, DEVELOPMENT).action == action
+
+
 @settings(deadline=None)
 @given(st.integers(1, 9), st.floats(0, 1))
 def test_the_formula_is_the_runbooks(count, cpu):
