@@ -96,7 +96,7 @@ class Cluster:
     ``has_state``: are the blueprint and the threshold set, so that every member must show them?
     """
 
-    API = "/api"  # the beginning of each path
+    API_PREFIX = "/api"  # of the paths of the management API
 
     def __init__(self, lab: Lab, slice_: Slice, settings: Settings, database: Optional[Database]):
         self.lab, self.slice, self.settings, self.database = lab, slice_, settings, database

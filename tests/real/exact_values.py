@@ -28,7 +28,7 @@ VALUES = {
 def kept_overrides(cluster: Cluster) -> Iterator[None]:
     """Set the overrides. Raises ScenarioFailed unless each member shows them after the block."""
     first = next(iter(cluster.members.values()))
-    path = f"{cluster.API}/config"
+    path = f"{cluster.API_PREFIX}/config"
     for name, value in VALUES.items():
         cluster.lab.request("POST", first, path, json.dumps({"key": name, "value": value}))
     yield

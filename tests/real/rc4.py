@@ -32,7 +32,7 @@ DOWNTIME = "There is a downtime"
 
 
 class Rc4Cluster(Cluster):
-    API = "/api/v1"
+    API_PREFIX = "/api/v1"
 
     def __init__(self, *given):
         super().__init__(*given)
@@ -46,7 +46,7 @@ class Rc4Cluster(Cluster):
         result = self.play("deploy", members, "-e", "aether_blueprint=%s" % self.blueprint)
         if not result.code:
             host = next(iter(members.values()))
-            self.lab.request("POST", host, f"{self.API}/thresholds", json.dumps(THRESHOLD))
+            self.lab.request("POST", host, f"{self.API_PREFIX}/thresholds", json.dumps(THRESHOLD))
         return result
 
     def measure(self, what, play, after, *arguments, inventory=None):
@@ -87,7 +87,7 @@ class Rc4Cluster(Cluster):
 
     def _faults_of(self, host, ids):
         def get(path):
-            return self.lab.get(host, self.API + path)
+            return self.lab.get(host, self.API_PREFIX + path)
 
         voting = get("/nodes/status/" + ids[host])["voterReconfiguration"]
         if (voting["stage"], set(voting["installedVoters"])) != ("STABLE", set(ids.values())):

@@ -58,7 +58,8 @@ def order(plan):
 
 
 def test_only_the_first_plan_says_that_support_is_a_preview():
-    site, words = Site(), "few playbooks have run on real nodes of it"
+    site = Site()
+    words = "few playbooks have run on real nodes of it"
     plan = site.plan()
     assert (plan["api"], plan["anew"], plan["new"]) == ("rc4", False, site.names)
     assert plan["steps"][0]["entries"] == ["n1-1:n1:8090", "n2-1:n2:8090", "n3-1:n3:8090"]
