@@ -56,19 +56,9 @@ def voters(world, host):
     return own(world, host)["voterReconfiguration"].get("installedVoters")
 
 
-def phase(world, old, host="n2"):
-    response = world.request(host, "GET", "/api/v1/nodes/replacements")
-    entries = response.body if response.status == 200 else []
-    return next((entry["phase"] for entry in entries if entry["original"] == old), None)
-
-
-def replace(world, host, new, via="n2"):
-    """In place: reserve, stop, start."""
-    old = world.runs[host].node.id
-    assert post(world, "/nodes/replace/" + old, {"replacement": new}, via).status == 200
+def replace(world, host, new):
     world.stop(host)
     world.start_node(host, new)
-    return old
 
 
 def with_application(world, hosts=HOSTS, more=""):
@@ -159,12 +149,13 @@ def test_it_forms_only_with_all(deviates):
 
 
 @pytest.mark.parametrize(
-    "leftover", [{"environ": {"CORE_MAX": "3"}}, {"toml": "[cluster]\ncore_max = 3"}]
+    "leftover", [{"environ": {"CORE_MAX": "9"}}, {"toml": "[cluster]\ncore_max = 9"}]
 )
-def test_core_max_is_the_size_that_forms(leftover):
-    World().form(3, **leftover)
-    with pytest.raises(TimeoutError):
-        World().form(5, **leftover)
+def test_core_max_is_only_the_ceiling(leftover):
+    world = World()
+    world.form(3, **leftover)
+    config = world.get("n2", "/cluster/config")
+    assert (config["coreMin"], config["coreCount"], config["coreMax"]) == (3, 3, 9)
 
 
 def test_a_young_node_declares_known_peers_dead_but_does_not_halt():
@@ -181,11 +172,11 @@ def test_a_waiting_node_never_forgets_one_that_it_has_seen():
     world, keys = World(), {"AETHER_API_KEYS": "k:x:service:VIEWER"}
     world.key = "k"
     for host, node_id in (("n1", "a"), ("n2", "b")):
-        world.start_node(host, node_id, {"a": "n1", "b": "n2", "c": "n3"}, environ=keys)
+        world.start_node(host, node_id, {"a": "n1", "b": "n2", "c": "n3"}, "", keys, adapter=False)
     world.advance(10)
     world.kill("n2")
     for host, node_id in (("n2", "b2"), ("n3", "c")):
-        world.start_node(host, node_id, {"a": "n1", "b2": "n2", "c": "n3"}, environ=keys)
+        world.start_node(host, node_id, {"a": "n1", "b2": "n2", "c": "n3"}, "", keys, adapter=False)
     world.advance(1000)
     assert own(world, "n3")["voterReconfiguration"] == {"stage": "GENESIS_PENDING"}
 
@@ -251,21 +242,22 @@ def test_the_witness_takes_an_excuse_only_for_spans_that_begin_under_it():
     assert World().witness.complaints() == ["No majority was ever seen."]
 
 
-# --- 4 and 5. Seats and replacements
+# --- 4. Seats; test_rc4_members.py has admission and copies
 
 
 @pytest.mark.parametrize("deviates, code", [(False, 2), (True, None)])
-def test_a_node_without_a_reservation_is_drained(deviates, code):
+def test_a_joiner_beside_a_complete_cluster_is_drained(deviates, code):
     world = formed(keeps_surplus=deviates)
     world.start_node("n4", "n4-1")
     world.advance(60)
     assert world.exit_code("n4") == code and len(voters(world, "n1")) == 3
 
 
-def test_a_node_without_a_reservation_gets_no_dead_seat_nor_a_new_one():
+def test_a_node_that_is_not_admitted_gets_no_dead_seat_nor_a_new_one():
     world = formed()
     world.kill("n3")
-    assert post(world, "/cluster/scale", {"count": 5, "expectedVersion": 0}).status == 200
+    world.revoke("n3")
+    assert post(world, "/cluster/scale", {"count": 5, "expectedVersion": 1}).status == 200
     for host in ("n3", "n4", "n5"):
         world.start_node(host, host + "-2")
     world.advance(600)
@@ -284,28 +276,27 @@ def test_a_node_without_a_reservation_gets_no_dead_seat_nor_a_new_one():
         (True, "", True, True),
     ],
 )
-def test_a_replacement_has_to_announce_its_role(lists_itself, role, blank_is_core, joins):
+def test_a_joiner_has_to_announce_its_role(lists_itself, role, blank_is_core, joins):
     world = formed(blank_role_is_core=blank_is_core)
-    post(world, "/nodes/replace/n3-1", {"replacement": "n4-1"})
+    world.stop("n3")
+    world.admit("n4")
     peers = {host + "-1": host for host in (*HOSTS, "n4") if host != "n4" or lists_itself}
     world.start_node("n4", "n4-1", peers, environ={"AETHER_ROLE": role})
     world.advance(60)
     assert world.request("n4", "GET", "/health/ready").status == (200 if joins else 503)
-    world.advance(700)
     assert ("n4-1" in voters(world, "n1")) == joins
-    assert phase(world, "n3-1") == ("FAILED_KEPT_BOTH" if joins else "ROLLED_BACK")
 
 
-def test_a_replacement_with_another_secret_is_never_seen():
+def test_a_joiner_with_another_secret_is_never_seen():
     world = formed()
-    post(world, "/nodes/replace/n3-1", {"replacement": "n4-1"})
+    world.admit("n4")
     world.start_node("n4", "n4-1", environ={"AETHER_CLUSTER_SECRET": "another"})
     world.advance(60)
     assert len(world.get("n1", "/cluster/membership")["members"]) == 3
 
 
 @pytest.mark.parametrize("gets_slices", [True, False])
-def test_a_replacement_that_votes_may_run_nothing(gets_slices):
+def test_a_joiner_that_votes_may_run_nothing(gets_slices):
     world = formed(replacements_get_slices=gets_slices)
     with_application(world)
     replace(world, "n3", "n3-2")
@@ -314,90 +305,30 @@ def test_a_replacement_that_votes_may_run_nothing(gets_slices):
     assert own(world, "n3")["sliceCount"] == gets_slices
 
 
-def test_a_replacement_beside_the_leader_goes_through_its_phases():
-    world = formed(founder_retires=True)
-    with_application(world, [*HOSTS, "n4"])
-    entry = post(world, "/nodes/replace/n1-1", {"replacement": "n4-1"}).body
-    assert entry.items() >= dict(original="n1-1", replacement="n4-1", mode="EXTERNAL").items()
-    world.start_node("n4", "n4-1")
-    seen = []
-    world.until(lambda: seen.append(phase(world, "n1-1")) or seen[-1] == "DONE")
-    expected = "PROVISIONING JOINING SWAPPING CANARY DRAINING_OLD RETIRING_OLD DONE"
-    assert list(dict.fromkeys(filter(None, seen))) == expected.split()
-    assert world.exit_code("n1") == 2 and voters(world, "n4") == ["n2-1", "n3-1", "n4-1"]
-    assert cart(world, "n4") == 200 and world.witness.complaints() == []
-
-
 def test_all_members_are_replaced_in_place_twice():
-    world = formed(founder_retires=True)
+    world = formed()
     for number in (2, 3):
         for host in reversed(HOSTS):
-            old = replace(world, host, "%s-%d" % (host, number), via=host)
+            replace(world, host, f"{host}-{number}")
             world.advance(60)
-            assert phase(world, old) == "DONE"
     assert voters(world, "n1") == ["n1-3", "n2-3", "n3-3"] and world.witness.complaints() == []
 
 
-def test_a_founder_gives_up_its_seat_and_blocks_all_later_replacements():
-    world = formed()
-    replace(world, "n3", "n3-2")
-    world.advance(60)
-    assert phase(world, "n3-1") == "RETIRING_OLD" and "n3-2" in voters(world, "n1")
-    assert post(world, "/nodes/replacements/settle/n3-1", {"outcome": "keep-new"}).status == 409
-    for outcome in ("keep-new", "roll-back", "neither"):
-        world.advance(400)
-        assert phase(world, "n3-1") == "FAILED_KEPT_BOTH"
-        assert post(world, "/nodes/replace/n2-1", {"replacement": "n2-2"}).status == 409
-        settled = post(world, "/nodes/replacements/settle/n3-1", {"outcome": outcome})
-        assert settled.status == (400 if outcome == "neither" else 200)
-
-
 @pytest.mark.parametrize("switch", [{"address_reusable": False}, {"never_swaps": True}])
-def test_a_replacement_that_gets_no_seat_is_rolled_back(switch):
+def test_a_joiner_that_gets_no_seat(switch):
     world = formed(**switch)
     replace(world, "n3", "n3-2")
-    world.advance(700)
-    assert phase(world, "n3-1") == "ROLLED_BACK" and world.exit_code("n3") == 2
-    assert said(post(world, "/nodes/replace/n3-1", {"replacement": "n3-2"}))[0] == 409
-    assert post(world, "/nodes/replace/n3-1", {"replacement": "n3-3"}).status == 200
+    world.advance(100)
+    assert voters(world, "n1") == ["n1-1", "n2-1", "n3-1"]
 
 
-def test_a_replacement_that_dies_in_the_canary_gives_the_seat_back():
-    world = formed()
-    post(world, "/nodes/replace/n3-1", {"replacement": "n4-1"})
-    world.start_node("n4", "n4-1")
-    world.until(lambda: phase(world, "n3-1") == "CANARY")
-    world.kill("n4")
-    world.advance(200)
-    assert phase(world, "n3-1") == "ROLLED_BACK" and "n3-1" in voters(world, "n3")
-
-
-@pytest.mark.parametrize("host, ends", [("n5", "DONE"), ("n4", "FAILED_KEPT_BOTH")])
-def test_of_two_dead_seats_a_replacement_takes_the_last(host, ends):
-    world = formed(5, founder_retires=True)
+def test_of_two_dead_seats_a_joiner_takes_the_last():
+    world = formed(5)
     world.kill("n4", "n5")
     world.advance(100)
-    old = replace(world, host, host + "-2")
-    world.advance(300)
-    assert phase(world, old) == ends and "n5-1" not in voters(world, "n1")
-
-
-@pytest.mark.parametrize(
-    "switches, old, new, status",
-    [
-        ({}, "n3-1", "n3-2", 200),
-        ({}, "n9-1", "n3-2", 404),
-        ({}, "n3-1", "n2-1", 409),
-        ({"remembers_dead": False}, "n3-1", "n3-2", 404),
-        ({"has_replace": False}, "n3-1", "n3-2", 404),
-        ({"build_version": "1.0.0-rc3"}, "n3-1", "n3-2", 404),
-    ],
-)
-def test_the_request_for_a_member_that_has_long_been_dead(switches, old, new, status):
-    world = formed(**switches)
-    world.kill("n3")
-    world.advance(3600)
-    assert post(world, "/nodes/replace/" + old, {"replacement": new}).status == status
+    world.start_node("n4", "n4-2")
+    world.advance(30)
+    assert voters(world, "n1")[3:] == ["n4-1", "n4-2"]
 
 
 # --- 6. Draining
@@ -761,7 +692,7 @@ def test_an_upload_cannot_be_overwritten():
 
 
 def random_run(seed):
-    chance, world = random.Random(seed), World(seed, founder_retires=seed % 2)
+    chance, world = random.Random(seed), World(seed, streams="entity:orders/2", stream_rate=1)
     world.form(5)
     with_application(world, list(world.runs))
     for number in range(2, 12):
@@ -772,11 +703,7 @@ def random_run(seed):
             world.kill(*world.running)
             world.form(5, number)
         elif action < 0.5:
-            new = {"replacement": "%s-%d" % (host, number)}
-            old = world.runs[host].node.id
-            if post(world, "/nodes/replace/" + old, new, listening[0]).status == 200:
-                world.stop(host)
-                world.start_node(host, new["replacement"])
+            replace(world, host, f"{host}-{number}")
         elif action < 0.7:
             world.kill(host)
         else:

@@ -20,6 +20,7 @@ import zipfile
 import jar as packing
 import pytest
 from simnode.testing import PATIENCE, free_ports
+from simrc4.admission import CLASS, SERVICE
 from simrc4.settings import derived_key
 from simrc4.testing import Cluster
 from simrc4.witness import Watcher
@@ -88,16 +89,23 @@ def test_the_manifest(tmp_path, release, version):
 
 
 def test_processes_form_replace_refuse_and_halt(tmp_path):
-    release = "rc4+time_factor=0.02,min_silence=1.2,founder_retires=true"
+    release = "rc4+time_factor=0.02,min_silence=1.2,streams=entity:orders/2"
     archive = packing.build_jar(tmp_path / "aether-node.jar", lambda *_: None, release)
     ports, started = {host: free_ports() for host in "abc"}, []
     urls = {host: "http://127.0.0.1:%d" % ports[host][1] for host in ports}
     environ = dict(os.environ, AETHER_CLUSTER_NAME="test", AETHER_CLUSTER_SECRET="secret")
     environ.update(AETHER_ROLE="core", AETHER_ADVERTISE_HOST="127.0.0.1")
+    (tmp_path / SERVICE).parent.mkdir(parents=True)
+    (tmp_path / SERVICE).write_text("OwnHosts\n")
+    (tmp_path / CLASS).touch()
+    (tmp_path / "members").write_text("a\nb\nc\n")
+    (tmp_path / "aether.toml").write_text('[cloud]\nprovider = "own-hosts"\n')
 
     def start(node_id, *others):
         peers = ",".join("%s:127.0.0.1:%d" % (i, ports[i[0]][0]) for i in others)
         command = [sys.executable, archive, "-Daether.storage.defaultRoot=%s" % tmp_path]
+        command += [f"-Dpragmatica.aether.members={tmp_path}/members", "-cp", str(tmp_path)]
+        command += [f"--config={tmp_path}/aether.toml"]
         command += ["--node-id=" + node_id, "--peers=" + peers]
         command += [
             "--port=%d" % ports[node_id[0]][0],
@@ -106,26 +114,27 @@ def test_processes_form_replace_refuse_and_halt(tmp_path):
         started.append(subprocess.Popen(command, env=environ, stdout=subprocess.DEVNULL))
         return started[-1]
 
-    def phases():
-        status, entries = ask(urls["b"] + "/api/v1/nodes/replacements")
-        return status == 200 and [entry["phase"] for entry in entries]
+    def holders():
+        status, streams = ask(urls["b"] + "/sim/streams")
+        return status == 200 and streams["entity:orders"][0]["copies"]
 
     try:
-        a, b, c = (start(own, "a1", "b1", "c1") for own in ("a1", "b1", "c1"))
+        a, b, c = (start(own, "a-1", "b-1", "c-1") for own in ("a-1", "b-1", "c-1"))
         wait_for(lambda: all(ask(url + "/health/ready")[0] == 200 for url in urls.values()))
         with Watcher(urls, KEY) as watcher:
-            assert ask(urls["b"] + "/api/v1/nodes/replace/a1", {"replacement": "a2"})[0] == 200
+            wait_for(lambda: holders() == ["a-1", "b-1", "c-1"])
             a.terminate()
             assert a.wait(30) == 143
-            a = start("a2", "b1", "c1")
-            wait_for(lambda: phases() == ["DONE"])
-        assert watcher.complaints() == [] and sorted(watcher.starts) == ["a1", "a2", "b1", "c1"]
+            a = start("a-2", "b-1", "c-1")
+            wait_for(lambda: holders() == ["a-2", "b-1", "c-1"])
+        assert watcher.complaints() == []
+        assert sorted(watcher.starts) == ["a-1", "a-2", "b-1", "c-1"]
         c.kill()
         c.wait()
-        assert start("c1", "a2", "b1").wait(30) == 78
+        assert start("c-1", "a-2", "b-1").wait(30) == 78
         with socket.socket(type=socket.SOCK_DGRAM) as gossip:
             gossip.bind(("127.0.0.1", ports["c"][0] + 100))
-            assert start("c2", "a2", "b1").wait(30) == 2
+            assert start("c-2", "a-2", "b-1").wait(30) == 2
         b.kill()
         assert a.wait(30) == 2
     finally:

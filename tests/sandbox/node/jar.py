@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+import shutil
 import subprocess
 import tempfile
 import zipfile
@@ -48,22 +49,48 @@ def sources(release: str) -> list:
 def sources_digest(release: str = "", api: str = "v1") -> str:
     """Changes when a source does; ``release`` and ``api`` tell builds of the same sources apart."""
     digest = hashlib.sha256(("%s %s" % (api, release)).encode())
-    for path in sorted([*sources(release), *HERE.glob("launcher/*.java"), Path(__file__)]):
+    for path in sorted([*sources(release), *HERE.glob("launcher/**/*.java"), Path(__file__)]):
         digest.update(path.read_bytes())
     return digest.hexdigest()
+
+
+def java_sources(switches: dict) -> list:
+    """Return the launcher, and for rc4 its main class and the types that the adapter needs."""
+    from simrc4.switches import Switches
+
+    folders = ["launcher"]
+    if switches:
+        folders.append("launcher/rc4")
+    if switches and Switches().update(switches).has_admission_hook:
+        folders.append("launcher/hook")
+    return [path for folder in folders for path in HERE.glob(folder + "/*.java")]
+
+
+def compiled_classes(
+    folder: Path, compile_java: Callable[[Path, Path], None], switches: dict
+) -> dict:
+    """Compile the Java sources in ``folder``. Return each class by its path in the JAR."""
+    source = folder / "source"
+    output = folder / "classes"
+    source.mkdir()
+    output.mkdir()
+    for path in java_sources(switches):
+        shutil.copy(path, source)
+    compile_java(source, output)
+    classes = sorted(output.rglob("*.class"))
+    return {str(path.relative_to(output)): path.read_bytes() for path in classes}
 
 
 def build_jar(out: Path, compile_java: Callable[[Path, Path], None], release: str = "", api: str = "v1") -> Path:
     """Write the JAR to ``out``. ``compile_java(source folder, output folder)`` runs javac."""
     with tempfile.TemporaryDirectory() as folder:
-        classes = Path(folder)
-        compile_java(HERE / "launcher", classes)
         switches = rc4_switches(release)
+        classes = compiled_classes(Path(folder), compile_java, switches)
         manifest = MANIFEST % ("Implementation-Version: %s\n" % switches["build_version"] if switches else "")
         main = RC4_MAIN % switches if switches else MAIN % api
         entries = {"META-INF/MANIFEST.MF": manifest.encode(), "__main__.py": main.encode(), "release.txt": release.encode()}
         entries.update({POM: b"version=%s\n" % switches["build_version"].encode()} if switches else {})
-        entries.update({path.name: path.read_bytes() for path in sorted(classes.glob("*.class"))})
+        entries.update(classes)
         entries.update({str(path.relative_to(HERE)): path.read_bytes() for path in sources(release)})
         out.parent.mkdir(parents=True, exist_ok=True)
         part = out.with_suffix(".part")

@@ -24,7 +24,7 @@ public final class Launcher {
         builder.environment().put("SIMNODE_LOCAL", System.getProperty("maven.repo.local", home));
         StringBuilder properties = new StringBuilder();
         for (String name : System.getProperties().stringPropertyNames()) {
-            if (name.startsWith("aether.") || name.equals("maven.repo.local") || name.equals("user.home")) {
+            if (name.matches("(pragmatica\\.)?aether\\..*|maven\\.repo\\.local|user\\.home|java\\.class\\.path")) {
                 properties.append("-D").append(name).append('=').append(System.getProperty(name)).append('\n');
             }
         }

@@ -13,7 +13,7 @@ from urllib.parse import unquote
 
 from simnode.http import Request, Response
 
-from . import blueprints, handlers, replacements, repository, seats, tuning, views
+from . import blueprints, handlers, repository, seats, streams, tuning, views
 from .answers import Failure, body_of, problem, pruned
 from .node import Node
 from .serving import caller
@@ -62,12 +62,15 @@ ENDPOINTS = {
     "GET /nodes/lifecycle/*": Endpoint(LEADER, views.lifecycle),
     "POST /nodes/drain/*": Endpoint(OWNER, seats.drain, OPERATOR),
     "POST /nodes/shutdown/*": Endpoint(OWNER, seats.drain, ADMIN),
-    "POST /nodes/replace/*": Endpoint(LEADER, replacements.begin, OPERATOR),
-    "GET /nodes/replacements": Endpoint(LEADER, replacements.listed),
-    "POST /nodes/replacements/settle/*": Endpoint(LEADER, replacements.settle, OPERATOR),
+    "POST /nodes/unconfirmed/clear/*": Endpoint(LEADER, seats.clear_mark, OPERATOR),
     "GET /cluster/membership": Endpoint(LOCAL, views.membership),
     "GET /cluster/config": Endpoint(OWNER, views.cluster_config),
     "POST /cluster/scale": Endpoint(LEADER, seats.scale, OPERATOR),
+    "GET /cluster/topology/auto-heal": Endpoint(LEADER, seats.auto_heal),
+    "POST /cluster/topology/auto-heal/enable": Endpoint(LEADER, seats.switch_auto_heal, OPERATOR),
+    "POST /cluster/topology/auto-heal/disable": Endpoint(LEADER, seats.switch_auto_heal, OPERATOR),
+    "GET /ownership/stream": Endpoint(LOCAL, streams.ownership),
+    "GET /streams/hydration": Endpoint(OWNER, streams.hydration),
     "GET /slices": Endpoint(LEADER, blueprints.cluster_slices),
     "GET /slices/topology": Endpoint(LEADER, views.topology),
     "POST /scale": Endpoint(OWNER, blueprints.scale, OPERATOR),
@@ -103,9 +106,16 @@ ENDPOINTS = {
     "GET /metrics/prometheus": Endpoint(LOCAL, views.prometheus),
     "GET /invocations/metrics": Endpoint(LOCAL, lambda node, request: node.meter.invocations()),
     "GET /certificates": Endpoint(LOCAL, views.certificate),
-    "GET /alerts": Endpoint(LOCAL, lambda node, request: {}),
-    "GET /alerts/active": Endpoint(LOCAL, lambda node, request: []),
-    "GET /alerts/history": Endpoint(LOCAL, lambda node, request: []),
+    "GET /alerts": Endpoint(LOCAL, views.alerts),
+    "GET /alerts/active": Endpoint(LOCAL, views.alerts),
+    "GET /alerts/history": Endpoint(LOCAL, views.alerts),
+}
+REPLICAS = Endpoint(LOCAL, streams.replicas)
+FOR_TESTS = {
+    "GET /sim/streams": Endpoint(LEADER, streams.truth),
+    "POST /sim/streams/declare": Endpoint(LEADER, streams.declare),
+    "POST /sim/streams/write": Endpoint(LEADER, streams.write),
+    "POST /sim/streams/damage": Endpoint(LEADER, streams.damage),
 }
 UPLOAD = Endpoint(OWNER, repository.upload, OPERATOR)
 REPOSITORY = {"GET": Endpoint(OWNER, repository.download), "PUT": UPLOAD, "POST": UPLOAD}
@@ -119,7 +129,10 @@ def receive(node: Node, request: Request) -> Response | Forward:
     try:
         if request.path == "/sim/switches":
             return _switches(node, request)
-        _check_key(node, request, endpoint.role if endpoint else VIEWER)
+        if request.path.startswith("/sim/"):
+            _check_own_host(request)
+        else:
+            _check_key(node, request, endpoint.role if endpoint else VIEWER)
     except Failure as failure:
         return problem(failure.status, str(failure), request.path)
     if endpoint is UPLOAD:
@@ -139,7 +152,9 @@ def answer(node: Node, request: Request) -> Response:
         result = endpoint.handler(node, request, *names)
     except Failure as failure:
         return problem(failure.status, str(failure), request.path)
-    return result if isinstance(result, Response) else Response(200, pruned(result))
+    if isinstance(result, Response):
+        return result
+    return Response(200, result if request.path.startswith("/sim/") else pruned(result))
 
 
 def not_forwarded(request: Request, peer: str) -> Response:
@@ -152,10 +167,11 @@ def _endpoint(node: Node, request: Request) -> tuple[Endpoint | None, list[str]]
     if path.startswith(repository.ROOT):
         return REPOSITORY.get(request.method), [path[len(repository.ROOT) :]]
     base = "/api/" if switches.is_one_of("rc1", "rc2") else "/api/v1/"
-    has_replace = switches.has_replace and not switches.is_one_of("rc1", "rc2", "rc3")
-    if not path.startswith(base) or (path.startswith(base + "nodes/replace") and not has_replace):
-        return None, []
+    if not path.startswith(base):
+        return FOR_TESTS.get(f"{request.method} {path}"), []
     parts = path[len(base) :].split("/")
+    if request.method == "GET" and parts[0] == "streams" and parts[3:] == ["replicas-local"]:
+        return REPLICAS, [unquote(part) for part in parts[1:3]]
     for fixed in range(len(parts), 0, -1):
         pattern = "/".join(parts[:fixed] + ["*"] * (len(parts) - fixed))
         endpoint = ENDPOINTS.get("%s /%s" % (request.method, pattern))
@@ -182,9 +198,13 @@ def _check_key(node: Node, request: Request, needed: str) -> None:
         raise Failure(403, "Access denied: role %s cannot access %s endpoint" % (role, needed))
 
 
-def _switches(node: Node, request: Request) -> Response:
+def _check_own_host(request: Request) -> None:
     if request.peer != "127.0.0.1":
         raise Failure(403, "The switches of a simulated node are set from its own host.")
+
+
+def _switches(node: Node, request: Request) -> Response:
+    _check_own_host(request)
     values = body_of(request) if request.method == "POST" else {}
     if "time_factor" in values:
         raise Failure(400, "The time_factor of a running node cannot change.")

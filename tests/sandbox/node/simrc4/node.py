@@ -17,7 +17,7 @@ from typing import Any
 from simnode.meter import Meter
 from simnode.tls import realm
 
-from . import replacements, seats, slices, targets
+from . import copies, seats, slices, targets
 from .answers import Failure
 from .disk import Disk
 from .membership import BOOT_GRACE, Membership
@@ -29,7 +29,14 @@ BOOT, SYNC, DRAIN, STOP = 3.0, 1.0, 3.0, 2.0  # seconds; none of them was measur
 STOP_LIMIT, FLUSH = 30.0, 5.0
 KEPT_EVENTS = 200
 LIVE = ("JOINING", "ACTIVE")
-DUTIES = (replacements.advance, seats.assign, seats.drain_surplus, slices.place, targets.watch)
+DUTIES = (
+    seats.assign,
+    seats.drain_surplus,
+    seats.mark_departures,
+    copies.place,
+    slices.place,
+    targets.watch,
+)
 
 
 class Node:
@@ -45,13 +52,14 @@ class Node:
         self.settings, self.switches, self.disk, self.say = settings, switches, disk, say
         self.id, self.token, self.realm = settings.node_id, token, realm(settings.secret)
         self.address = settings.peers[self.id]
-        self.now = self.started = self.wake = self.leads_since = now
+        self.now = self.started = self.wake = now
         self.runtime = "STARTING"
         self.exit_code: int | None = None
         self.state = State()
         self.membership = Membership(self)
         self.leader = ""
         self.candidates = [self.id]
+        self.first_asked: dict[tuple[str, int, int], float] = {}  # by stream, partition and epoch
         self.loaded: Table = {}
         self.meter = Meter(switches, lambda: self.loaded)
         self.forwarded_requests = 0
@@ -132,6 +140,10 @@ class Node:
         found += [self.id] if self.runtime == "ACTIVE" else []
         return sorted(peer for peer in found if peer not in self.state.drains)
 
+    def is_warm(self) -> bool:
+        """Tell whether the first seconds after forming are over."""
+        return self.now >= self.state.formed_at + self.switches.warm_up
+
     def can_write(self) -> bool:
         heard = self.membership.heard
         reached = sum(voter == self.id or voter in heard for voter in self.state.voters)
@@ -148,7 +160,8 @@ class Node:
             return
         at = {"packed": self.milliseconds(self.now) << 16, "nodeId": {"id": self.id}}
         event = dict(type=kind, at=at, severity=severity, summary=summary, details=details)
-        self.write(events=[*self.state.events[1 - KEPT_EVENTS :], event])
+        events = [*self.state.events[1 - KEPT_EVENTS :], event]
+        self.write(events=events, event_count=self.state.event_count + 1)
 
     # --- its steps
 
@@ -171,17 +184,36 @@ class Node:
                 self._drain("COMMANDED")
 
     def _form(self) -> None:
-        heard, size = self.membership.heard, self.settings.genesis_size
-        self.candidates = voters = sorted({*self.candidates, *heard})
+        heard = self.membership.heard
+        founders = self.settings.genesis_voters
+        if founders and self.id not in founders:
+            return
+        size = len(founders or self.settings.peers)
+        self.candidates = voters = founders or sorted({*self.candidates, *heard})
         agreeing = 1 + sum(b.candidates == voters and not b.origin for b in heard.values())
         is_complete = agreeing == len(voters) == size
         if self.switches.forms_with_majority and not is_complete:
             is_complete, voters = agreeing > size // 2, sorted(self.settings.peers)
         if is_complete and self.id == self.candidates[0]:
-            self.leads_since = self.now
-            self.state = State(
-                self.token, 1, 1, self.id, voters, founders=voters, ever_voted=voters, wanted=size
-            )
+            self.state = self._first_state(voters)
+
+    def _first_state(self, voters: list[str]) -> State:
+        """Return the state of a new cluster. Its size follows from the peers, not the founders."""
+        size = len(self.settings.peers)
+        ceiling = max(size, self.settings.core_max or seats.MOST_VOTERS)
+        return State(
+            origin=self.token,
+            term=1,
+            index=1,
+            leader=self.id,
+            voters=voters,
+            founders=voters,
+            ever_voted=voters,
+            wanted=size,
+            core_min=size,
+            core_max=ceiling if ceiling % 2 else ceiling + 1,
+            formed_at=self.now,
+        )
 
     def _take_part(self) -> None:
         members = self.membership.having("Member")
@@ -191,6 +223,7 @@ class Node:
         self.leader = self.state.leader if is_led else ""
         if self.has_majority and not is_led:
             self._elect(voting)
+        self.is_due(self.state.formed_at + self.switches.warm_up)
         self._become_ready()
         self._watch_majority()
         if self.id in self.state.drains:
@@ -207,7 +240,7 @@ class Node:
         is_newest = all(b.version <= [state.term, state.index] for b in heard.values())
         if len(unled) >= state.majority and unled[0] == self.id and is_newest:
             self.state = state._replace(term=state.term + 1, leader=self.id)
-            self.leader, self.leads_since = self.id, self.now
+            self.leader = self.id
             if self.can_write():
                 self.event("LEADER_ELECTED", "Node %s leads" % self.id, leaderId=self.id)
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from simnode.http import Request
 
+from . import admission
 from .answers import Failure, body_of, query
 from .state import Table
 
@@ -17,24 +18,13 @@ if TYPE_CHECKING:
     from .node import Node
 
 CATCH_UP = 1.0  # seconds
-NEW_LEADER_GRACE = 15.0  # a new leader takes all voters for ready
+RECHECK = 1.0  # seconds between two questions to the adapter about a waiting node
 MOST_VOTERS = 15
-FINISHED = ("DONE", "ROLLED_BACK")
-
-
-def open_replacements(node: Node) -> Table:
-    return {old: r for old, r in node.state.replacements.items() if r["phase"] not in FINISHED}
-
-
-def protected(node: Node) -> set[str]:
-    """The nodes that may run: voters, and both sides of an open replacement."""
-    pairs = [(old, record["new"]) for old, record in open_replacements(node).items()]
-    return set(node.state.voters).union(*pairs)
 
 
 def is_admitted(node: Node, peer: str) -> bool:
-    state = node.state
-    is_expected = peer in state.ever_voted or peer in state.reserved or peer in node.settings.peers
+    is_known = peer in node.state.ever_voted or peer in node.settings.peers
+    is_expected = is_known or admission.is_listed(peer, node.settings.members_file, node.disk)
     is_core = node.membership.role_of(peer) == "core"
     return is_expected and is_core and not _has_spent_address(node, peer)
 
@@ -51,22 +41,17 @@ def _has_spent_address(node: Node, peer: str) -> bool:
 
 
 def assign(node: Node) -> None:
+    """Install the best voters, if there are enough and most of them vote already."""
     state = node.state
-    if not node.is_due(state.settled_at):
+    if node.settings.members_file and set(node.membership.heard).difference(state.voters):
+        node.is_due(node.now + RECHECK)
+    if not node.is_due(state.settled_at) or node.switches.never_swaps:
         return
     ready = set(ready_and_admitted(node))
-    if not ready.issuperset(state.voters) and not node.is_due(node.leads_since + NEW_LEADER_GRACE):
-        ready.update(state.voters)
-
-    def rank(peer: str) -> tuple[bool, bool, bool, str]:
-        return peer != node.id, peer not in ready, peer not in state.voters, peer
-
-    chosen = sorted(sorted(ready.union(state.voters), key=rank)[: state.wanted])
-    if len(chosen) != state.wanted or node.switches.never_swaps:
-        return
-    if chosen == state.voters:
-        chosen = _swapped(node, ready)
-    if chosen != state.voters:
+    ranked = sorted(ready.union(state.voters), key=lambda peer: (_rank(node, peer, ready), peer))
+    chosen = sorted(ranked[: state.wanted])
+    retained = set(chosen).intersection(state.voters)
+    if len(chosen) == state.wanted and len(retained) > len(chosen) // 2 and chosen != state.voters:
         node.write(
             voters=chosen,
             epoch=state.epoch + 1,
@@ -75,25 +60,60 @@ def assign(node: Node) -> None:
         )
 
 
-def _swapped(node: Node, ready: set[str]) -> list[str]:
-    voters = node.state.voters
-    for old, record in open_replacements(node).items():
-        swaps = {"SWAPPING": (old, record["new"]), "REVERTING": (record["new"], old)}
-        leaves, comes = swaps.get(record["phase"], ("", ""))
-        if leaves in voters and comes not in voters and comes in ready:
-            return sorted(comes if voter == leaves else voter for voter in voters)
-    return voters
+def _rank(node: Node, peer: str, ready: set[str]) -> int:
+    """Order the claims to a seat: leader, ready voter, silent voter, joiner, failed voter."""
+    if peer == node.id:
+        return 0
+    if peer in ready:
+        return 1 if peer in node.state.voters else 3
+    has_left = node.membership.state_of(peer) in ("", "Departing", "Dead")
+    return 4 if has_left or peer in node.state.drains else 2
 
 
 def drain_surplus(node: Node) -> None:
-    state, ready = node.state, node.ready()
+    """Drain previous voters, and the joiners beside a complete cluster."""
+    state = node.state
     if node.switches.keeps_surplus or not node.is_due(state.settled_at):
         return
-    is_whole = set(ready).issuperset(state.voters)
-    awaited = node.settings.peers if state.wanted > len(state.voters) else ()
-    for peer in sorted({node.id, *node.membership.heard} - protected(node) - set(awaited)):
-        if node.membership.role_of(peer) == "core" and (is_whole or peer in state.ever_voted):
+    is_complete = set(node.ready()).issuperset(state.voters) and len(state.voters) >= state.wanted
+    for peer in sorted(set(node.membership.heard).difference(state.voters)):
+        if node.membership.role_of(peer) == "core" and (is_complete or peer in state.ever_voted):
             command_drain(node, peer)
+
+
+def mark_departures(node: Node) -> None:
+    """Warn once of each previous voter that has ended, because no provider confirms its end."""
+    state = node.state
+    for peer in sorted(set(state.ever_voted).difference(state.voters, state.unconfirmed)):
+        if node.membership.state_of(peer) in ("", "Dead"):
+            node.write(unconfirmed={**node.state.unconfirmed, peer: True})
+            _warn(node, "instance-termination-unconfirmed", peer, "WARNING")
+
+
+def clear_mark(node: Node, request: Request, peer: str) -> Table:
+    body = body_of(request, instance=str)
+    if not node.state.unconfirmed.get(peer):
+        raise Failure(404, f"Node {peer} has no unconfirmed-termination mark")
+    if body.get("force") is not True:
+        raise Failure(409, f"No provider can confirm the end of {peer}; use force")
+    node.write(unconfirmed={**node.state.unconfirmed, peer: False})
+    _warn(node, "instance-termination-confirmed", peer, "INFO")
+    return {"node": peer, "instance": body["instance"], "operator": "unknown", "forced": True}
+
+
+def _warn(node: Node, code: str, peer: str, severity: str) -> None:
+    details = {"code": code, "subsystem": "deployment", "subject": peer, "nodeId": node.id}
+    node.event("OPERATOR_WARNING", f"{code}: {peer}", severity, suppressedSince="0", **details)
+
+
+def auto_heal(node: Node, request: Request) -> Table:
+    return {"enabled": node.state.auto_heal}
+
+
+def switch_auto_heal(node: Node, request: Request) -> Table:
+    was_enabled = node.state.auto_heal
+    node.write(auto_heal=request.path.endswith("/enable"))
+    return {"enabled": node.state.auto_heal, "previousState": was_enabled}
 
 
 def command_drain(node: Node, peer: str) -> None:
@@ -105,7 +125,7 @@ def command_drain(node: Node, peer: str) -> None:
 
 def reported(node: Node) -> dict[str, str]:
     """The lifecycle states that the leader has collected; the others get them from it."""
-    if not node.leader:
+    if not node.leader or not node.is_warm():
         return {}
     runtimes = {peer: beacon.runtime for peer, beacon in node.membership.heard.items()}
     runtimes[node.id] = node.runtime
@@ -147,12 +167,29 @@ def drain(node: Node, request: Request, peer: str) -> Table:
 
 
 def scale(node: Node, request: Request) -> Table:
-    body, state = body_of(request, count=int, expectedVersion=int), node.state
+    """Set the wanted number of voters. Whether the seats can follow is not checked."""
+    body = body_of(request, count=int, expectedVersion=int)
+    state = node.state
     count = body["count"]
-    if body["expectedVersion"] not in (0, state.config_version):
-        raise Failure(409, "Version conflict: the version is %d" % state.config_version)
-    if count % 2 == 0 or not len(state.founders) <= count <= MOST_VOTERS:
-        raise Failure(400, "Invalid core count: %d" % count)
+    expected = body["expectedVersion"]
+    if expected not in (0, state.config_version):
+        versions = f"expected {expected}, actual {state.config_version}"
+        raise Failure(409, f"Config version conflict: {versions}")
+    if body.get("source") or (body.get("role") or "core") != "core":
+        raise Failure(400, "Cluster topology declares no such source and role")
+    _check_count(node, count)
+    if expected == 0:
+        raise Failure(409, "Refusing an unfenced push (expectedVersion=0)")
     node.write(wanted=count, config_version=state.config_version + 1)
     answer = {"success": True, "role": "core", "previousCount": state.wanted, "newCount": count}
     return dict(answer, configVersion=node.state.config_version)
+
+
+def _check_count(node: Node, count: int) -> None:
+    state = node.state
+    if count >= 3 and count % 2 == 0:
+        raise Failure(400, f"Invalid core count: {count}")
+    if count < state.core_min:
+        raise Failure(409, f"Quorum safety violation: {count} nodes, minimum is {state.core_min}")
+    if count > state.core_max:
+        raise Failure(400, f"Invalid core max: {state.core_max}")

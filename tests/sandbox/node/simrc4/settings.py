@@ -13,10 +13,12 @@ import tomllib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from simnode.settings import _shown as shown_configuration
 
+from . import admission
 from .disk import Disk
 from .switches import Switches
 
@@ -29,7 +31,9 @@ ROLES = ("VIEWER", "OPERATOR", "ADMIN")
 DEFAULTS: dict[str, Any] = {
     "cluster.nodes": 5,
     "cluster.core_max": 0,
+    "cluster.genesis_voters": "",
     "cluster.tls": False,
+    "cloud.provider": "",
     "cluster.ports.management": 8080,
     "cluster.ports.cluster": 8090,
     "node.heap": "512m",
@@ -60,18 +64,6 @@ class Key(NamedTuple):
     role: str = "VIEWER"
 
 
-class Limits(NamedTuple):
-    """Of the phases of a replacement, in seconds."""
-
-    provisioning: float = 120
-    joining: float = 600
-    swapping: float = 180
-    canary: float = 120
-    canary_wait: float = 30
-    draining: float = 600
-    retiring: float = 300
-
-
 @dataclass
 class Settings:
     node_id: str
@@ -79,7 +71,9 @@ class Settings:
     secret: str
     peers: dict[str, str]  # id -> host:port, with the node itself
     role: str  # as it announces it
-    genesis_size: int
+    genesis_voters: list[str]  # empty: as many nodes form as it has peers
+    core_max: int  # 0: not set
+    members_file: str  # of the admission adapter; empty without one
     storage_root: str
     cluster_port: int
     management_port: int
@@ -91,7 +85,6 @@ class Settings:
     repositories: list[str]
     local_repository: str
     split_timeout: float
-    limits: Limits
     shown: dict[str, str]
 
 
@@ -110,6 +103,8 @@ def read(
         return _number(arguments.get(argument) or environ.get(variable) or file[key])
 
     cluster_port = port("port", "CLUSTER_PORT", "cluster.ports.cluster")
+    provider = file["cloud.provider"]
+    _check_provider(provider, _class_path(command, properties), disk, switches)
     peers = _peers(arguments.get("peers") or environ.get("CLUSTER_PEERS", ""))
     # Only the entry that a node adds for itself carries its role.
     role = "" if node_id in peers else environ.get("AETHER_ROLE", "").lower()
@@ -131,7 +126,9 @@ def read(
         secret=secret,
         peers=peers,
         role=role,
-        genesis_size=_core_max(file, environ) or len(peers),
+        genesis_voters=_genesis_voters(file, properties) if "config" in arguments else [],
+        core_max=_core_max(file, environ),
+        members_file=properties.get(admission.MEMBERS_PROPERTY, "") if provider else "",
         storage_root=root,
         cluster_port=cluster_port,
         management_port=port("management-port", "MANAGEMENT_PORT", "cluster.ports.management"),
@@ -143,7 +140,6 @@ def read(
         repositories=file["slice.repositories"],
         local_repository=properties.get("maven.repo.local", home + "/.m2/repository"),
         split_timeout=_seconds(file["membership.split_timeout"]),
-        limits=_limits(properties.get("aether.replacement.timings.ms", "")),
         shown=shown_configuration(document, environ),
     )
 
@@ -231,6 +227,34 @@ def _cluster_name(environ: Mapping[str, str]) -> str:
     return name
 
 
+def _class_path(command: Sequence[str], properties: Mapping[str, str]) -> list[str]:
+    """Return the entries of the class path. With -jar, the JVM ignores the option -cp."""
+    text = properties.get("java.class.path", "")
+    for option, value in pairwise(command):
+        if option in ("-cp", "-classpath", "--class-path") and "-jar" not in command:
+            text = value
+    return [entry for entry in text.split(":") if entry]
+
+
+def _check_provider(provider: str, class_path: list[str], disk: Disk, switches: Switches) -> None:
+    if not provider:
+        return
+    has_adapter = switches.has_admission_hook and admission.has_adapter(class_path, disk)
+    if provider != admission.PROVIDER or not has_adapter:
+        raise Refusal(69, f"FATAL: refusing to start: Unknown cloud provider: {provider}")
+
+
+def _genesis_voters(file: dict, properties: Mapping[str, str]) -> list[str]:
+    """Return the founders. The property wins over the file, and no variable can name them."""
+    text = properties.get("aether.cluster.genesis_voters", file["cluster.genesis_voters"] or None)
+    if text is None:
+        return []
+    voters = sorted(voter.strip() for voter in text.split(","))
+    if not all(voters):
+        raise Refusal(1, "FATAL: cluster.genesis_voters has a blank id")
+    return voters
+
+
 def _core_max(file: dict, environ: Mapping[str, str]) -> int:
     given = environ.get("CORE_MAX", "")
     return int(given) if given.isdecimal() else file["cluster.core_max"]
@@ -271,13 +295,6 @@ def _seconds(text: str) -> float:
 def _peers(text: str) -> dict[str, str]:
     entries = [entry.strip().split(":") for entry in text.split(",")]
     return {e[0]: "%s:%d" % (e[1], _number(e[2])) for e in entries if len(e) == 3}
-
-
-def _limits(text: str) -> Limits:
-    parts = [part.strip() for part in text.split(",")]
-    if len(parts) == len(Limits._fields) and all(part.isdigit() for part in parts):
-        return Limits(*(int(part) / 1000 for part in parts))
-    return Limits()
 
 
 def _keys(file: dict, environ: Mapping[str, str]) -> dict[str, Key]:

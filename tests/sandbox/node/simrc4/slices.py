@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from simnode import database
 from simnode.application import HOLDING, Route
 
-from . import handlers, preflight, repository, seats
+from . import handlers, preflight, repository
 from .state import Table
 
 if TYPE_CHECKING:
@@ -62,7 +62,7 @@ def place(node: Node) -> None:
     state = node.state
     if not state.targets and not state.instances:
         return
-    may_stay = seats.protected(node).intersection(node.membership.having("Member", "Suspect"))
+    may_stay = set(state.voters).intersection(node.membership.having("Member", "Suspect"))
     hosts = [peer for peer in node.ready() if peer in state.voters]
     if not node.switches.replacements_get_slices:
         hosts = [peer for peer in hosts if peer in state.founders]

@@ -26,9 +26,14 @@ class State(NamedTuple):
     ever_voted: list[str] = []
     wanted: int = 0  # the number of voters
     config_version: int = 1
-    reserved: list[str] = []
+    core_min: int = 0
+    core_max: int = 0
+    formed_at: float = 0.0
+    auto_heal: bool = True
+    unconfirmed: Table = {}  # id of a voter that has left -> whether its mark is open
     drains: list[str] = []
-    replacements: Table = {}  # old id -> record
+    streams: Table = {}  # see copies.py
+    damaged: list[list] = []  # stream, partition, id
     blueprints: Table = {}  # id -> slices, succeeded, previous
     outcomes: Table = {}  # id of a blueprint that failed -> status, cause, slices, at
     targets: Table = {}  # artifact -> instances, min, owner, previous, since
@@ -42,6 +47,7 @@ class State(NamedTuple):
     overrides: Table = {}
     levels: Table = {}
     events: list[Table] = []
+    event_count: int = 0
 
     @property
     def majority(self) -> int:

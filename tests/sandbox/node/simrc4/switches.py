@@ -33,24 +33,23 @@ class Switches:
     keeps_instance_count: bool = True  # False: each apply sets the blueprint's number
     validates_jars: bool = False
     leader_owns_events: bool = False  # False: BLUEPRINT_DEPLOYED and BLUEPRINT_DELETED are lost
-    founder_retires: bool = False
     address_reusable: bool = True
     remembers_dead: bool = True  # False: it forgets a member a minute after its death
     leader_in_lifecycle: bool = False
-    has_replace: bool = True
     loses_consumers: bool = True
     lists_handlers: bool = True
     open_without_app_port: bool = False
     blank_role_is_core: bool = False
-    keeps_surplus: bool = False  # a node without a reservation is not drained
-    replacements_get_slices: bool = True
+    keeps_surplus: bool = False  # a node without a seat is not drained
+    replacements_get_slices: bool = True  # False: only founders get instances
     reads_management_mode: bool = False  # [management] security_mode
 
     # Each changes one behaviour of the product, for a rehearsal to notice.
     accepts_returning_id: bool = False
     forms_with_majority: bool = False
     never_halts: bool = False
-    never_swaps: bool = False  # a replacement gets no seat
+    never_swaps: bool = False  # a joiner gets no seat
+    has_admission_hook: bool = True  # False: the adapter does not compile against the JAR
     drain_never_ends: bool = False
     forwards_own_status: bool = False  # the leader answers /nodes/status/{id} for all
     accepts_few_instances: bool = False
@@ -59,6 +58,13 @@ class Switches:
     ignores_bad_config: bool = False
     ignores_local_repository: bool = False
     forgets_thresholds: bool = False  # answers a write with 200, and stores nothing
+
+    # Streams and their copies.
+    streams: str = ""  # declared from the start, with their partitions: "entity:orders/4 clicks/1"
+    stream_rate: float = 0.0  # records a second, to each partition of those
+    copy_time: float = 5.0  # until a new copy has caught up
+    damage_delay: float = 20.0  # so long a damaged copy keeps pace
+    warm_up: float = 3.0  # after forming: no lifecycle states, and 500 for events and alerts
 
     # Faults and figures, named as those of April's node.
     never_ready: bool = False

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from simnode.http import Request, Response
 
-from . import seats, slices
+from . import copies, seats, slices
 from .answers import Failure, number_in_query, query
 from .state import Table
 
@@ -35,6 +35,7 @@ def ready(node: Node) -> Response:
         "consensus": bool(node.leader),
         "routes": is_up,
         "quorum": node.has_majority,
+        "dht-admission": bool(node.state.voters) and not node.switches.never_ready,
     }
     shown = [{"name": name, "status": _word(up), "detail": name} for name, up in parts.items()]
     return Response(200 if is_up else 503, dict(_probe(node, is_up), components=shown))
@@ -163,11 +164,14 @@ def cluster_config(node: Node, request: Request) -> Table:
         raise Failure(404, "No cluster configuration stored")
     return {
         "clusterName": node.settings.cluster_name,
+        "version": "1.0.0",
         "coreCount": state.wanted,
-        "coreMin": len(state.founders),
-        "coreMax": seats.MOST_VOTERS,
+        "desiredTopology": [{"role": "core", "count": state.wanted}],
+        "coreMin": state.core_min,
+        "coreMax": state.core_max,
         "deploymentType": "bootstrap-seed",
         "configVersion": state.config_version,
+        "updatedAt": node.milliseconds(state.formed_at),
     }
 
 
@@ -236,6 +240,17 @@ def certificate(node: Node, request: Request) -> Table:
     }
 
 
+def alerts(node: Node, request: Request) -> Table | list[Table]:
+    _check_event_log(node)
+    return {} if request.path.endswith("/alerts") else []
+
+
+def _check_event_log(node: Node) -> None:
+    if not node.is_warm():
+        raise Failure(500, f"Stream partition {copies.SYSTEM_STREAM}[0] is not yet promoted")
+
+
 def events(node: Node, request: Request) -> list[Table]:
+    _check_event_log(node)
     since = max(number_in_query(request, "sinceSeq", 0), node.milliseconds(node.now - EVENTS_LAST))
     return [event for event in node.state.events if event["at"]["packed"] >> 16 > since]

@@ -17,7 +17,7 @@ from typing import Any
 
 from simnode.http import Request, Response
 
-from . import api, serving
+from . import admission, api, serving
 from .disk import MemoryDisk
 from .node import Node
 from .settings import Refusal, derived_key, read
@@ -28,6 +28,8 @@ from .witness import View, Witness
 BEGINNING = 1_790_000_000.0  # seconds since 1970
 NAME, SECRET = "simulated", "a secret for simulated nodes only"
 CONFIG, REPOSITORY = "/etc/aether/aether.toml", "/var/lib/aether/repository"
+ADAPTER = "/opt/aether/admission/classes"
+MEMBERS = "/opt/aether/admission/members"
 MOST_ROUNDS = 200  # at one moment; more would be a fault of the simulation
 
 
@@ -51,6 +53,7 @@ class World:
         self.running: dict[str, Node] = {}
         self.witness = Witness()
         self.key = derived_key(SECRET)
+        self.admitted: list[str] = []  # the names in MEMBERS
         self._random = random.Random(seed)
         self._sides: dict[str, int] = {}
         self._beacons: dict[str, Beacon] = {}
@@ -182,11 +185,12 @@ class World:
         peers: Mapping[str, str] | None = None,
         toml: str = "",
         environ: Mapping[str, str] | None = None,
+        adapter: bool = True,
         **switches: Any,
     ) -> Run:
         """``peers``: id -> host, its whole peer list. ``toml`` is added to the file.
 
-        Without ``peers`` it starts as the makers start a replacement: with the others, and a role.
+        Without ``peers`` it is a joiner: it has a role, and the others as peers and founders.
         """
         address, port, management, application = self.ports(host)
         given = {"AETHER_CLUSTER_NAME": NAME, "AETHER_CLUSTER_SECRET": SECRET}
@@ -195,17 +199,78 @@ class World:
             given.update(AETHER_ROLE="core", AETHER_ADVERTISE_HOST=address)
         entries = ["%s:%s:%d" % (i, *self.ports(h)[:2]) for i, h in peers.items()]
         own = "[app-http]\nenabled = true\nport = %d\n" % application
+        if adapter:
+            own = f'[cloud]\nprovider = "{admission.PROVIDER}"\n{own}'
         self.disks[host].files[CONFIG] = own + toml
         command = ["-Dmaven.repo.local=" + REPOSITORY, "--config=" + CONFIG, "--node-id=" + node_id]
         command += ["--port=%d" % port, "--management-port=%d" % management]
+        if adapter:
+            command = [*self.install_adapter(host), *command]
+        if adapter and peers:
+            command.insert(0, "-Daether.cluster.genesis_voters=" + ",".join(peers))
         given.update(environ or {})
         return self.start(host, [*command, "--peers=" + ",".join(entries)], given, **switches)
 
     def form(self, size: int = 3, number: int = 1, **options: Any) -> None:
         """Starts n1-1, n2-1, … on the hosts n1, n2, …, and waits until all are ready."""
         peers = {"n%d-%d" % (n, number): "n%d" % n for n in range(1, size + 1)}
+        self.admit(*peers.values())
         nodes = [self.start_node(h, i, peers, **options).node for i, h in peers.items()]
         self.until(lambda: all(node and node.runtime == "ACTIVE" for node in nodes))
+        self.until(lambda: all(node and node.is_warm() for node in nodes))
+
+    # --- admission
+
+    def install_adapter(self, host: str) -> list[str]:
+        """Put the adapter and the admitted names on a host. Return the JVM's options for them."""
+        files = self.disks[host].files
+        files[f"{ADAPTER}/{admission.CLASS}"] = b"compiled"
+        files[f"{ADAPTER}/{admission.SERVICE}"] = "OwnHosts\n"
+        files[MEMBERS] = "\n".join(self.admitted)
+        return [f"-D{admission.MEMBERS_PROPERTY}={MEMBERS}", "-cp", f"aether-node.jar:{ADAPTER}"]
+
+    def admit(self, *names: str) -> None:
+        """Add names to the list of members on every host."""
+        self._list_members(sorted({*self.admitted, *names}))
+
+    def revoke(self, *names: str) -> None:
+        """Take names off the list of members on every host."""
+        self._list_members([name for name in self.admitted if name not in names])
+
+    def _list_members(self, names: list[str]) -> None:
+        with self._changing():
+            self.admitted = names
+            for disk in self.disks.values():
+                if MEMBERS in disk.files:
+                    disk.files[MEMBERS] = "\n".join(names)
+
+    # --- streams and their copies
+
+    def declare_stream(self, name: str, partitions: int = 1, rate: float = 0.0) -> None:
+        """Declare a stream. A client writes ``rate`` records a second to each partition."""
+        self._ask_leader("POST", "/declare", stream=name, partitions=partitions, rate=rate)
+
+    def write_records(self, name: str, records: int = 1) -> None:
+        """Write to each partition of a stream."""
+        self._ask_leader("POST", "/write", stream=name, records=records)
+
+    def damage_copy(self, name: str, partition: int = 0, node_id: str = "") -> str:
+        """Damage the copy that an id has or will get, or else any replica. Return the id."""
+        answer = self._ask_leader("POST", "/damage", stream=name, partition=partition, node=node_id)
+        return answer["node"]
+
+    def partitions(self, name: str) -> list[dict[str, Any]]:
+        """Return ``owner``, ``copies``, ``damaged``, ``records`` and ``lost`` of each partition."""
+        return self._ask_leader("GET", "")[name]
+
+    def _ask_leader(self, method: str, path: str, **body: Any) -> Any:
+        leaders = [host for host, node in list(self.running.items()) if node.can_write()]
+        if not leaders:
+            raise AssertionError("The cluster has no leader.")
+        response = self.request(leaders[0], method, "/sim/streams" + path, body)
+        if response.status != 200:
+            raise AssertionError(response.body["detail"])
+        return response.body
 
     # --- inside
 

@@ -1,0 +1,18 @@
+// Copyright: Contributors to the pragmatica.aether project
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package org.pragmatica.aether.environment;
+
+import org.pragmatica.lang.Option;
+
+/** The methods that the admission adapter implements. */
+public interface EnvironmentIntegration {
+    Option<ComputeProvider> compute();
+
+    Option<SecretsProvider> secrets();
+
+    Option<LoadBalancerProvider> loadBalancer();
+
+    boolean isLocalCoreAdmissionAuthorized(String id);
+}

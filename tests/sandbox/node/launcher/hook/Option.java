@@ -1,0 +1,14 @@
+// Copyright: Contributors to the pragmatica.aether project
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package org.pragmatica.lang;
+
+/** Only for the compiler: the simulated node never runs the admission adapter. */
+public interface Option<T> {
+    static <T> Option<T> none() { return null; }
+
+    static <T> Option<T> empty() { return null; }
+
+    static <T> Option<T> some(T value) { return null; }
+}
