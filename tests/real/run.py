@@ -23,7 +23,7 @@ for folder in ("tests", "tests/real", "tests/plays", "tests/sandbox", "tests/san
     sys.path.insert(0, str(ROOT / folder))
 
 import large  # noqa: E402
-import rc4  # noqa: E402
+import members  # noqa: E402
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import of_jar  # noqa: E402
 from api_keys import LabWithKey, LabWithOperatorKey  # noqa: E402
 from built import Application  # noqa: E402
@@ -36,7 +36,7 @@ from scenarios import SCENARIOS  # noqa: E402
 from topics import Topic, read_topics  # noqa: E402
 
 FOLDER = ROOT / ".dev" / "real"
-OF_RC4 = "\n\nWith a JAR of 1.0.0-rc4 or later, the scenarios are:\n  " + ", ".join(rc4.SCENARIOS)
+OF_RC4 = "\n\nFor a JAR of 1.0.0-rc4 or later, see: bin/test real members --help"
 
 
 def read_requests(path: str) -> tuple[Ask, ...]:
@@ -177,11 +177,8 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         if strangers := {name for topic in options.topics for name in topic.subscribers} - slices:
             parser.error(f"the application has no slice {', '.join(sorted(strangers))}, which --topics names")
     release = of_jar(str(options.jar))
-    options.is_rc4 = bool(release and release.generation == "rc4")
-    if options.is_rc4:
-        options.scenarios = options.scenarios or rc4.SCENARIOS
-        if options.write_every or not set(options.scenarios) <= set(rc4.SCENARIOS):
-            parser.error("this JAR has no --write-every, and only the scenarios %s" % ", ".join(rc4.SCENARIOS))
+    if release and release.generation == "rc4":
+        parser.error("these scenarios are for the April builds; see bin/test real members --help")
     if not (options.in_order and options.scenarios):
         options.scenarios = sorted(options.scenarios or SCENARIOS, key=list(SCENARIOS).index)
     return options
@@ -247,8 +244,7 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
             config_file.write_text(json.dumps(variables), encoding="utf-8")
             play_options += ["-e", f"@{config_file}"]
         settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), variables, options.linger, options.minutes, options.seed, options.topics)
-        kind = rc4.Rc4Cluster if options.is_rc4 else Cluster
-        yield kind(lab, Slice.read(options.slice, options.route), settings, database)
+        yield Cluster(lab, Slice.read(options.slice, options.route), settings, database)
 
 
 def succeeds(name: str, cluster: Cluster) -> bool:
@@ -266,6 +262,8 @@ def succeeds(name: str, cluster: Cluster) -> bool:
 
 
 def main(arguments: List[str]) -> int:
+    if arguments[:1] == ["members"]:
+        return members.main(arguments[1:])
     options = parse(arguments)
     names = options.scenarios * options.runs
     count = len(names)

@@ -332,6 +332,20 @@ class Pool:
         if wait:
             self.wait_until_booted(host)
 
+    def wipe(self, host: str) -> None:
+        """Boot a host with an empty disk and without packet filter. Its cable stays, so that the others notice nothing."""
+        if not self.powered(host):
+            self.boot(host)
+        self.exec(host, "nft", "flush", "ruleset")
+        self.kill(host)
+        with locked(LOCK):
+            for name in ("root", "disk"):
+                run("umount", "--lazy", self.path / host / name)
+                (self.path / host / name).rmdir()
+            self._disk(host)
+            self._write_names(host)
+        self.boot(host)
+
     def freeze(self, host: str, frozen: bool = True) -> None:
         """Stop every process of the host where it stands, or let them go on."""
         self.octet(host)

@@ -1,0 +1,114 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The rows in which something breaks, and no playbook runs."""
+
+from __future__ import annotations
+
+import time
+
+from . import nodes, proxy
+from .applications import send
+from .bed import HOSTS, Bed, RowFailed
+from .row import Row
+
+CUT_SECONDS = 100
+CUT = """
+table inet cut_off {
+  chain arriving { type filter hook input priority -10; ip saddr { %(others)s } drop; }
+  chain leaving { type filter hook postrouting priority -10; ip daddr { %(others)s } drop; }
+}
+"""
+
+
+def victim(row: Row, is_leader: bool = False) -> tuple[str, str | None]:
+    """Return the host of a member, and the id that runs there."""
+    bed = row.bed
+    name = nodes.leader(bed) if is_leader else row.chance.choice(nodes.followers(bed))
+    host = bed.state.members[name]
+    node_id = nodes.id_on(bed, host)
+    row.figures["victim"] = node_id
+    row.note(f"the victim is {node_id} on {host}")
+    return host, node_id
+
+
+def fault_of_return(bed: Bed, host: str, old_id: str | None) -> str:
+    status = nodes.status_on(bed, host)
+    node_id = status.get("nodeId")
+    if node_id in (None, old_id):
+        return f"no fresh id runs on {host}"
+    witness = next(other for other in bed.state.members.values() if other != host)
+    if node_id not in nodes.voters_in(nodes.status_on(bed, witness)):
+        return f"{node_id} has no seat"
+    return ""
+
+
+def wait_for_return(row: Row, host: str, old_id: str | None) -> None:
+    with row.timed():
+        row.wait_for(lambda: fault_of_return(row.bed, host, old_id))
+    row.wait_until_whole()
+
+
+def kill(row: Row, is_leader: bool = False) -> None:
+    host, node_id = victim(row, is_leader)
+    pids = row.bed.pool.exec(host, "pgrep", "--exact", "java").stdout.split()
+    row.bed.pool.exec(host, "kill", "-9", *pids)
+    wait_for_return(row, host, node_id)
+
+
+def host_reboot(row: Row) -> None:
+    host, node_id = victim(row)
+    row.bed.pool.exec(host, "systemctl", "reboot", check=False)
+    wait_for_return(row, host, node_id)
+
+
+def minority(row: Row) -> None:
+    """The rules are loaded on the host that is cut off. HAProxy still reaches it."""
+    bed = row.bed
+    host, old_id = victim(row)
+    others = ", ".join(bed.pool.ip(other) for other in HOSTS if other != host)
+    bed.pool.exec(host, "nft", "-f", "-", input=CUT % {"others": others})
+    started = row.figures["started_while_cut_off"] = []
+    try:
+        end = time.monotonic() + CUT_SECONDS
+        while time.monotonic() < end:
+            status = nodes.status_on(bed, host)
+            is_fresh = status.get("nodeId") not in (None, old_id)
+            if is_fresh and status["nodeId"] not in started:
+                started.append(status["nodeId"])
+            if status.get("isLeader") or (is_fresh and status["cluster"]["quorate"]):
+                raise RowFailed(f"{status['nodeId']} has a cluster of its own")
+            time.sleep(1)
+    finally:
+        bed.pool.exec(host, "nft", "delete", "table", "inet", "cut_off")
+        row.note("the cut has healed")
+    with row.timed():
+        row.wait_for(lambda: nodes.fault_of_seats(bed))
+    row.wait_until_whole()
+
+
+def power_cut(row: Row) -> None:
+    """A stateless application must return by itself, and one with data must wait for a person."""
+    bed = row.bed
+    has_data = bool(set(bed.state.applications) - {"test-echo"})
+    row.is_readable = False
+    for host in bed.state.members.values():
+        bed.pool.kill(host)
+    for host in bed.state.members.values():
+        bed.pool.boot(host, wait=False)
+    began = time.monotonic()
+    row.figures.update(cluster_back_after=None, application_back_after=None)
+    try:
+        row.wait_for(lambda: nodes.fault_of_seats(bed))
+    except RowFailed:
+        if has_data:
+            return
+        raise
+    row.figures["cluster_back_after"] = round(time.monotonic() - began, 1)
+    if has_data:
+        raise RowFailed("The cluster has formed again without its data, and asked nobody")
+    address = proxy.address(bed)
+    row.wait_for(lambda: "" if send(address, "requests", 0)[0] else "test-echo does not answer")
+    row.figures["application_back_after"] = round(time.monotonic() - began, 1)
+    row.wait_until_whole()
