@@ -21,13 +21,14 @@ PROMOTION = 1.0  # seconds from the first question to a new owner until it serve
 RING_BYTES = 2**20
 MOST_BYTES = 2**27
 MOST_PARTITIONS = 1024
+SLOTS_PER_MEMBER = 300
 
 
 def ownership(node: Node, request: Request) -> Table:
     entries = []
     for name, stream in node.state.streams.items():
         for number, partition in enumerate(stream["partitions"]):
-            epoch = {"incarnation": 1, "rabiaTerm": 1, "localCounter": partition["epoch"]}
+            epoch = {"incarnation": 0, "rabiaTerm": 1, "localCounter": partition["epoch"]}
             entry = {"identity": f"{name}:{number}", "owner": partition["owner"]}
             entries.append({**entry, "epoch": epoch, "highWater": epoch, "fenced": False})
     owned = sorted((entry for entry in entries if entry["owner"]), key=lambda e: e["identity"])
@@ -37,7 +38,7 @@ def ownership(node: Node, request: Request) -> Table:
 def hydration(node: Node, request: Request) -> Table:
     streams = [_hydration_of(node, name) for name in sorted(node.state.streams)]
     slots = sum(stream["partitionsDeclared"] for stream in streams) * copies.COPIES
-    guard = MOST_PARTITIONS * len(node.state.voters)
+    guard = SLOTS_PER_MEMBER * len(node.state.voters)
     return {
         "totalAllocatedBytes": sum(stream["floorBytesAllocated"] for stream in streams),
         "maxTotalBytes": MOST_BYTES,

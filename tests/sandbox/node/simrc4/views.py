@@ -13,7 +13,7 @@ from simnode.http import Request, Response
 
 from . import copies, seats, slices
 from .answers import Failure, number_in_query, query
-from .state import Table
+from .state import Table, without
 
 if TYPE_CHECKING:
     from .node import Node
@@ -109,6 +109,7 @@ def membership(node: Node, request: Request) -> Table:
             "incarnation": 0,
             "role": view.role_of(peer),
             "strictCore": state == "Member" and view.role_of(peer) == "core",
+            "countsTowardEffective": state in ("Member", "Suspect"),
         }
         for peer, state in states.items()
     ]
@@ -119,14 +120,22 @@ def membership(node: Node, request: Request) -> Table:
         "requiredThreshold": node.state.majority if voters else 0,
         "belowThreshold": bool(voters) and not node.has_majority,
         "armed": node.is_armed,
+        "coreAbsence": {
+            "armed": node.is_armed,
+            "fenced": False,
+            "sinceLastPingMs": 0,
+            "remainingMs": 10000,
+            "thresholdMs": 10000,
+        },
         "members": members,
+        "completeClusterView": True,
     }
 
 
 def lifecycles(node: Node, request: Request) -> list[Table]:
     wanted = query(request, "state").upper()
     found = [lifecycle(node, request, peer) for peer in seats.reported(node)]
-    return [entry for entry in found if wanted in ("", entry["state"])]
+    return [without(entry, "version") for entry in found if wanted in ("", entry["state"])]
 
 
 def lifecycle(node: Node, request: Request, peer: str) -> Table:
