@@ -52,6 +52,7 @@
         allow_small: true
         allow_large: true
         allow_overload: true
+        allow_data_loss: "{{ lookup('pragmatica.aether._variable', 'aether_allow_data_loss') }}"
         key_role: ADMIN
         remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
         remove_dead: "{{ lookup('pragmatica.aether._variable', 'aether_remove_dead') }}"

@@ -122,6 +122,10 @@ options:
   slice_instances:
     description: The value of C(aether_slice_instances).
     type: raw
+  allow_data_loss:
+    description: The value of C(aether_allow_data_loss).
+    type: bool
+    default: false
   allow_overload:
     description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
     type: bool

@@ -28,7 +28,10 @@ description:
 notes:
   - On Aether 1.0.0-rc4, the cluster has a fixed list of seats for its members. The majority is
     counted over all seats, including those of dead members, and a process without a seat does not
-    count. RV(restart) is always empty there.
+    count.
+  - On Aether 1.0.0-rc4, O(require=complete) and O(without) also demand that each partition of
+    entities, streams and durable topics has all its copies. O(without) may name a member whose own
+    copy is bad, if the other copies are good. RV(restart) names members with a damaged copy.
 options:
   require:
     description:

@@ -34,6 +34,7 @@ SAVED = f"/var/lib/aether-state/aether{folder_ending(VERSION)}"
 # These hosts cannot run what they are for, so their rows are tests on sandbox hosts.
 ON_SANDBOX_HOSTS = {
     "aether_adopt_accept": "tests/plays/test_adopt.py",
+    "aether_allow_data_loss": "tests/plays/test_data_loss.py",
     "aether_repeated_replacements": "tests/plays/test_plays_on_rc4.py",
 }
 TO_TWO_MEMBERS = {

@@ -279,6 +279,15 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherMessagesLost",alertstate="firing"})', eval_time: 1m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherMessagesLost",alertstate="firing"})', eval_time: 1m15s, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: A copy that does not come back
+    interval: 15s
+    input_series:
+      - {series: 'aether_cluster_data_whole{cluster="shop"}', values: '0 0 0 1 0+0x14 1 1'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherCopiesMissing",alertstate="firing"})', eval_time: 3m45s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherCopiesMissing",alertstate="firing"})', eval_time: 4m15s, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherCopiesMissing",alertstate="firing"})', eval_time: 5m, exp_samples: []}
+
   - name: A busy node
     interval: 15s
     input_series:

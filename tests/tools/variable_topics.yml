@@ -132,6 +132,7 @@
     - aether_allow_small
     - aether_allow_large
     - aether_allow_overload
+    - aether_allow_data_loss
     - aether_change
 
 - title: Restarts and upgrades

@@ -94,6 +94,11 @@ REMEDIES = {
     "cannot_replace": Remedy(FULL_RESTART),
     "idle_member": Remedy(FULL_RESTART),
     "failed_migration": Remedy("migrations -e aether_migration_retry={database}"),
+    # Entities, streams and durable topics
+    "data_not_served": Remedy(SITE),
+    "copy_missing": Remedy(SITE),
+    "copy_damaged": Remedy(SITE),
+    "copies_unread": BY_HAND,
     # Slices
     "removed": Remedy(APPLY),
     "removed_but_saved": Remedy("restore_state"),

@@ -101,6 +101,17 @@ class Members(Protocol[Session_contra]):
     def lowered_counts(self, session: Session_contra) -> list[str]:
         """A sentence for each slice whose number of instances a drain has left lowered."""
 
+    def data_findings(
+        self, session: Session_contra, look: Look, stopping: Sequence[str]
+    ) -> list[Finding]:
+        """Find partitions that lack a good copy. With ``stopping``, those that forbid that stop.
+
+        A finding has a ``play`` if the restart of its member cures it.
+        """
+
+    def data_names(self, session: Session_contra, look: Look) -> list[str] | None:
+        """Name the keyspaces, streams and topics in the nodes. None if no member tells them."""
+
     def downgraded(self, session: Session_contra) -> dict[str, str]:
         """Slices in whose place the product has started a former version -> a sentence."""
 

@@ -19,6 +19,7 @@ from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
 from ...module_utils.cluster.count_rule import VARIABLE, RuledCounts, read_rule
+from ...module_utils.cluster.data_loss import CONSENT, DataLoss
 from ...module_utils.cluster.switchover import stages, steps
 from ...module_utils.cluster.switchover.checks import (
     ACCEPTABLE,
@@ -26,7 +27,12 @@ from ...module_utils.cluster.switchover.checks import (
     obstacles,
     side_effects,
 )
-from ...module_utils.cluster.switchover.plan import begun_earlier, phase_after, plan_switchover
+from ...module_utils.cluster.switchover.plan import (
+    begun_earlier,
+    data_left_behind,
+    phase_after,
+    plan_switchover,
+)
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
@@ -58,6 +64,7 @@ class Planner:
         self.target = read_side(groups, groups.target)
         self.request = groups.request()
         self.plan = plan_switchover(self.source, self.target, self.request)
+        self.loss = DataLoss(data_left_behind(self.source, self.plan), groups.option(CONSENT))
         self.builds = stages.BUILD in self.plan.stages
         # Ansible removes this folder at the end of the run.
         self.state_path = os.path.join(C.DEFAULT_LOCAL_TMP, f"state-of-{groups.source}")
@@ -75,6 +82,7 @@ class Planner:
             elif finding.code not in self.groups.option("aether_preflight_accept"):
                 yield replace(finding, option=f"aether_preflight_accept={finding.code}")
         yield from self._predictions[0]
+        yield from self.loss.refusals()
 
     @cached_property
     def _applications(self) -> Applications | None:
@@ -163,7 +171,7 @@ class Planner:
             f" ({len(target.hosts)} members):"
         ]
         lines += steps.plan_lines(self.plan.stages, source.group, target.group)
-        return [*lines, *self.plan.notes, *self._remarks()]
+        return [*lines, *self.plan.notes, *self.loss.plan_lines(), *self._remarks()]
 
     def _remarks(self) -> Iterator[str]:
         source, target = self.source, self.target
@@ -215,6 +223,7 @@ class Planner:
             source_runs=source.runs,
             asks=bool(planned) and not self.request.rollback,
             drain_seconds=max(0, self.groups.option("aether_balancer_delay") - observed),
+            lost_data=list(self.loss.names),
         )
 
     def _notes(self) -> dict[str, Data]:

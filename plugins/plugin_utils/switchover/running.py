@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.data_loss import CONSENT, DataLoss
 from ...module_utils.cluster.switchover import stages, steps
 from ..ansible_compat.variables import raw_variables
 from ..inventory.cluster import Inventory
@@ -22,7 +23,7 @@ from ..plain import plain
 from ..run_state import HostResults
 from .exporters import why_unwatched
 
-REPEATED_IN_COMMANDS = (*HOOKS, "aether_via")
+REPEATED_IN_COMMANDS = (*HOOKS, "aether_via", CONSENT)
 
 
 @dataclass(frozen=True)
@@ -45,6 +46,7 @@ class Switchover:
     source_runs: bool
     asks: bool
     drain_seconds: float  # for the last requests, before the source stops
+    lost_data: Sequence[str] = ()  # the keyspaces, streams and topics of the source
 
 
 class Run:
@@ -119,6 +121,7 @@ class Run:
             if not self.plan.is_rollback:
                 yield from ("To roll back:", f"{back} -e aether_keep_source=true")
             yield from (f"To stop {source}:", _command(inventory, source, target, *flags))
+        yield from DataLoss(self.plan.lost_data).closing_lines()
         if self.plan.unreachable:
             hosts = ", ".join(self.plan.unreachable)
             yield f"Warning: {hosts} could not be reached. Run this again as soon as that is fixed."

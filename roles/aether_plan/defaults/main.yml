@@ -15,6 +15,7 @@ aether_yes: false
 aether_allow_even: false
 aether_allow_small: false
 aether_allow_large: false
+aether_allow_data_loss: false
 aether_allow_overload: false
 aether_repeated_replacements: false
 aether_release: ''

@@ -64,6 +64,13 @@ argument_specs:
         type: bool
         default: false
         description: Allow more than 15 members. Such clusters have never been tested.
+      aether_allow_data_loss:
+        version_added: 0.16.0
+        type: bool
+        default: false
+        description: >-
+          Allow a full restart, an upgrade, a switchover or a new forming to lose the contents of
+          entities, streams and durable topics. No backup has them.
       aether_allow_overload:
         type: bool
         default: false

@@ -113,6 +113,12 @@ class Site:
         with self.world.witness.excusing("reboot"):
             self.world.kill(*names)
 
+    def damage_a_copy(self, stream):
+        """Damage a replica of the first partition, wait until it stops, and return its member."""
+        node_id = self.world.damage_copy(stream)
+        self.world.advance(70)
+        return node_id.rpartition("-")[0]
+
     def cut(self, *sides):
         with self.world.witness.excusing("cut"):
             self.world.cut(*sides)

@@ -12,7 +12,7 @@ The notes change in this order, so one side always serves, and any run can resum
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from ...basics.findings import Finding
@@ -81,6 +81,12 @@ def phase_after(source: Side, request: Request) -> dict[str, str]:
         REOPEN: ACTIVE,
         WITHDRAW: STANDBY,
     }
+
+
+def data_left_behind(source: Side, plan: Plan) -> Sequence[str]:
+    """Name the data that clients lose with this plan. A side in standby has had no clients."""
+    leaves_source = OPEN in plan.stages or STOP in plan.stages
+    return source.survey.data if leaves_source and source.phases != {STANDBY} else ()
 
 
 def begun_earlier(source: Side, target: Side) -> list[str]:

@@ -68,6 +68,7 @@ class Survey:
     balancers: Mapping[str, float] = field(default_factory=dict)  # name -> seconds between checks
     unfit_keepers: Sequence[str] = ()  # running members whose keeper is silent or too old
     generation: str = ""
+    data: Sequence[str] = ()  # its keyspaces, streams and topics
 
 
 @dataclass(frozen=True)

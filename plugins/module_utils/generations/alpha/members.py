@@ -105,5 +105,11 @@ class Members:
     def lowered_counts(self, session: Session) -> list[str]:
         return lowered_counts(session)
 
+    def data_findings(self, session: Session, look: Look, stopping: Sequence[str]) -> list[Finding]:
+        return []
+
+    def data_names(self, session: Session, look: Look) -> list[str] | None:
+        return []
+
     def downgraded(self, session: Session) -> dict[str, str]:
         return missing_instances.downgraded(session)

@@ -10,21 +10,23 @@ They live only in the nodes. Each partition has an owner, which serves it, and r
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from ...basics.findings import Finding
+from ...cluster.remedies import SITE
 
 # The states of a copy. A new one is level with its owner, but damage would not show yet.
 GOOD, NEW, BEHIND, DAMAGED = "good", "new", "behind", "damaged"
+AT_RISK = "at risk"  # its member drains or is unhealthy, and may have ended unnoticed
 UNREAD, NOT_SERVED, MISSING = "copies_unread", "data_not_served", "copy_missing"
-COPY_DAMAGED, ONLY_COPY = "copy_damaged", "only_copy"
+COPY_DAMAGED, LAST_COPY = "copy_damaged", "last_copy"
 
 WAIT = "Aether usually corrects this within a minute, if all members run."
 RESTART = "The playbook site restarts that member, which then gets a new copy."
 NO_CURE = "Too few other copies are good for a restart. Stop no member, and read its journal."
-MORE_COPIES = "Deploy it with replication_factor = 3."
+MORE_COPIES = "Stop fewer members at once, or deploy it with replication_factor = 3."
 # With one other copy, nothing tells whether the owner or its replica has the damage.
 GOOD_COPIES_FOR_A_CURE = 2
 MOST_NAMED = 8  # partitions in a sentence
@@ -96,13 +98,16 @@ class Partition:
             faults.append(Fault(MISSING, "", problem))
         return faults
 
-    def faults_for_stop_of(self, member: str) -> list[Fault]:
+    def faults_for_stop_of(self, members: Sequence[str]) -> list[Fault]:
         """Return the faults that forbid this stop. Nothing is lost with a copy that is bad."""
-        if self.can_renew_copy_of(member):
+        if len(members) == 1 and self.can_renew_copy_of(members[0]):
             return []
-        if self.records and [copy.member for copy in self.copies] == [member] and self.wanted == 1:
-            return [Fault(ONLY_COPY, member, f"the only copy is on {member}.", MORE_COPIES)]
-        return self.faults()
+        faults = self.faults()
+        holders = [copy.member for copy in self.copies]
+        if not faults and self.records and set(holders) <= set(members):
+            problem = f"no copy is left without {', '.join(holders)}."
+            return [Fault(LAST_COPY, "", problem, MORE_COPIES)]
+        return faults
 
     def can_renew_copy_of(self, member: str) -> bool:
         """Tell whether this member has the only bad copy, and enough others are good."""
@@ -116,6 +121,8 @@ class Partition:
             problem = f"the copy on {member} is damaged, and no longer follows its owner."
             remedy = RESTART if self.can_renew_copy_of(member) else NO_CURE
             return Fault(COPY_DAMAGED, member, problem, remedy)
+        if copy.state == AT_RISK:
+            return Fault(MISSING, member, f"one copy is on {member}, which is not healthy.")
         if copy.state == NEW:
             return Fault(MISSING, member, f"the copy on {member} is new, and not yet proven.")
         return Fault(MISSING, member, f"the copy on {member} is behind its owner.")
@@ -138,20 +145,24 @@ class Copies:
         return names_of_streams(partition.stream for partition in self.partitions)
 
     def findings(self) -> list[Finding]:
-        """Return what is not served, lacks a copy or has a damaged one."""
+        """Return what is not served, lacks a copy or has a damaged one.
+
+        A finding has a ``play`` if the restart of its member cures it.
+        """
         if self.unread:
             problem = f"The copies of entities, streams and topics are unknown: {self.unread}"
             return [Finding(UNREAD, problem)]
-        return _as_findings((p, fault) for p in self.partitions for fault in p.faults())
+        findings = _as_findings((p, fault) for p in self.partitions for fault in p.faults())
+        curable = {(COPY_DAMAGED, member) for member in self.damaged_members}
+        return [replace(f, play=SITE) if (f.code, f.node) in curable else f for f in findings]
 
-    def blocking_stop_of(self, member: str) -> list[Finding]:
-        """Return what forbids a stop of this member. One that is dead has no copy to lose."""
+    def blocking_stop_of(self, *members: str) -> list[Finding]:
+        """Return what forbids a stop of these members. One that is dead has no copy to lose."""
         if self.unread:
             return self.findings()
-        partitions = self.partitions if member in self.live else ()
-        return _as_findings(
-            (p, fault) for p in partitions for fault in p.faults_for_stop_of(member)
-        )
+        running = [member for member in members if member in self.live]
+        partitions = self.partitions if running else ()
+        return _as_findings((p, f) for p in partitions for f in p.faults_for_stop_of(running))
 
     @property
     def damaged_members(self) -> list[str]:

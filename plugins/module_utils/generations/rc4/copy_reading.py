@@ -20,7 +20,7 @@ from ...api.reading import COUNT, FLAG, LARGEST, MOST_NODES, WHOLE, Fields, Form
 from ...basics.waiting import Polled
 from ...cluster.look import NO_VIEW, Look
 from ...operations.session import Session
-from .copies import BEHIND, DAMAGED, GOOD, NEW, Copies, Copy, Partition, names_of_streams
+from .copies import AT_RISK, BEHIND, DAMAGED, GOOD, NEW, Copies, Copy, Partition, names_of_streams
 from .seats import Seats
 
 STREAMS = "/api/v1/streams"
@@ -181,11 +181,15 @@ class _PartitionReader:
         records = shown.records if records is None else records
         offsets = {**shown.offsets, owner_id: max(records, shown.records) - 1}
         copies = tuple(
-            Copy(self.live[i], i, GOOD if offset >= records - 1 else BEHIND, offset)
-            for i, offset in sorted(offsets.items())
-            if i in self.live
+            self._copy(i, offsets[i], records) for i in sorted(offsets) if i in self.live
         )
         return replace(partition, copies=copies, wanted=wanted, records=records)
+
+    def _copy(self, node_id: str, offset: int, records: int) -> Copy:
+        member = self.live[node_id]
+        if self.seats.seated.get(member) != node_id:
+            return Copy(member, node_id, AT_RISK, offset)
+        return Copy(member, node_id, GOOD if offset >= records - 1 else BEHIND, offset)
 
     def _read_again(self, partition: Partition) -> Partition:
         if not _is_behind(partition):
@@ -262,8 +266,8 @@ class CopyHistory:
                 uptime = uptimes.get(copy.member, YOUNG_MEMBER)
                 since = min(now, now + YOUNG_MEMBER - uptime - PROBATION)
             self._seen[place][copy.node_id] = _Seen(copy, partition.owner, since, records)
-            is_at_risk = partition.records > records and copy.member != partition.owner
-            copies.append(replace(copy, state=_state(copy, now - since, is_at_risk)))
+            is_written = partition.records > records and copy.member != partition.owner
+            copies.append(replace(copy, state=_state(copy, now - since, is_written)))
         return replace(partition, copies=tuple(copies))
 
 
@@ -275,11 +279,11 @@ def _since(copy: Copy, owner: str, before: _Seen | None, now: float) -> float:
     return before.since if copy.state == GOOD or is_unchanged else now
 
 
-def _state(copy: Copy, seconds: float, is_at_risk: bool) -> str:
+def _state(copy: Copy, seconds: float, is_written: bool) -> str:
     """Return a copy's state. Only writes damage a copy, and only they would show the damage."""
     if copy.state == BEHIND:
         return DAMAGED if seconds >= STALLED else BEHIND
-    return NEW if is_at_risk and seconds < PROBATION else GOOD
+    return NEW if copy.state == GOOD and is_written and seconds < PROBATION else copy.state
 
 
 class CopyWatch:

@@ -19,6 +19,7 @@ from ...cluster.routes import Routing
 from ...operations.applications.released import read_documents, rolled_back
 from ...operations.session import Session
 from . import drain, subscriptions
+from .copy_reading import read_names, watch_of
 from .node_change import NodeChange
 from .planner import plan_members
 
@@ -94,6 +95,13 @@ class Members:
 
     def lowered_counts(self, session: Session) -> list[str]:
         return []
+
+    def data_findings(self, session: Session, look: Look, stopping: Sequence[str]) -> list[Finding]:
+        copies = watch_of(session).poll(look)
+        return copies.blocking_stop_of(*stopping) if stopping else copies.findings()
+
+    def data_names(self, session: Session, look: Look) -> list[str] | None:
+        return read_names(session, look)
 
     def downgraded(self, session: Session) -> dict[str, str]:
         return rolled_back(read_documents(session)) if session.last.reliable else {}

@@ -48,6 +48,7 @@ from .hosts import (
 )
 from .hung_nodes import safe_to_stop, stopped_first
 from .later_refusals import refused_later
+from .lost_data import data_lost_by
 from .old_member import after_its_stop, its_stop, with_next_leader
 from .old_nodes import running_elsewhere
 from .other_releases import later_releases, other_releases
@@ -81,7 +82,7 @@ ARGUMENT_SPEC: Data = {
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
     **options(repeated_replacements=False, new_node_first=False, differing=[], order=[]),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
-    **options(command="ansible-playbook"),
+    **options(command="ansible-playbook", allow_data_loss=False),
     **options("path", state_dir=""),
 }
 
@@ -154,6 +155,7 @@ def run(params: Options, session: Session) -> Data:
         steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
     can_open_routes = generation.slice_rules(session).can_open_routes()
+    loss = data_lost_by(session, look, order, hosts, params["allow_data_loss"])
     refusals = [
         *other_releases(hosts, steps),
         *drifted.refusals,
@@ -163,6 +165,7 @@ def run(params: Options, session: Session) -> Data:
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps, look),
         *standby_refusals(hosts, steps),
+        *loss.refusals(),
         *(opened_by_steps(session, look, steps, hosts) if can_open_routes else ()),
         *(() if order.anew else refused_later(session, scaled, steps, hosts, want.remove)),
     ]
@@ -193,7 +196,7 @@ def run(params: Options, session: Session) -> Data:
         steps=() if refusals else steps,
         fallback=() if refusals else fallback,
         refusals=tuple(refusals),
-        notes=(*changes, *standby_notes(hosts), *drifted.copies, *remaining),
+        notes=(*loss.plan_lines(), *changes, *standby_notes(hosts), *drifted.copies, *remaining),
         story=order.story or (("No member changes.",) if has_only_drift else ()),
         save=order.save,
         restore=order.restore,
@@ -202,7 +205,7 @@ def run(params: Options, session: Session) -> Data:
     data = {
         **_as_data(session, want, plan, scaled, hosts, began, loads),
         "generation": generation.name,
-        "remaining": remaining,
+        "remaining": [*remaining, *loss.closing_lines()],
         "previous_release": previous_release(want.change, hosts, steps),
         "copies_jars": bool(drifted.copies),
         "moved": drifted.moved,

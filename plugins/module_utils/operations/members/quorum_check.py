@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
@@ -27,6 +28,7 @@ from ...cluster.unasked import lacking_endpoints, unasked_nodes
 from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from .hanging_writes import writes_hang
+from .whole_copies import members_to_cure, wait_for_copies
 
 ARGUMENT_SPEC: Data = {
     "require": {"type": "str", "choices": ["majority", "complete"], "default": "majority"},
@@ -85,6 +87,8 @@ def run(params: Options, session: Session) -> Data:
     text = f"{text} {unasked}".rstrip()
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
     if waited.met:
+        seconds_left = max(0.0, params["timeout"] - waited.seconds) + params["settle_timeout"]
+        fail_without_copies(params, session, look, seconds_left, result)
         return {**result, "settled": settled}
     reasons = look.explaining(requirement)
     what = "has no majority" if requirement == "majority" else "is not complete"
@@ -109,6 +113,34 @@ def run(params: Options, session: Session) -> Data:
         codes=sorted({r.code for r in reasons}),
         reasons=reasons_as_data(reasons),
         restart=unled if look.leader else [oldest] if oldest else [],
+    )
+
+
+def fail_without_copies(
+    params: Options, session: Session, look: Look, timeout: float, result: Data
+) -> None:
+    """Raise AetherError (``quorum``) if a partition still lacks a good copy after ``timeout``.
+
+    A mere majority needs no copies: that check also precedes the start or restart that brings
+    them back.
+    """
+    without = params["without"]
+    if params["require"] != "complete" and not without:
+        return
+    findings = wait_for_copies(session, look, timeout, without)
+    if not findings:
+        return
+    what = f"does not survive losing {', '.join(without)}" if without else "is not complete"
+    reasons = [replace(finding, blocks=(params["require"],)) for finding in findings]
+    raise AetherError(
+        "quorum",
+        f"The cluster {what}: {explain(reasons)}",
+        result=result,
+        requirement=params["require"],
+        without=without,
+        codes=sorted({reason.code for reason in reasons}),
+        reasons=reasons_as_data(reasons),
+        restart=members_to_cure(findings) or result["restart"],
     )
 
 

@@ -32,6 +32,7 @@ from ..generation import Generation
 from ..heap import estimate_heap
 from ..members.comparison import Comparison
 from ..members.hung_nodes import with_causes
+from ..members.whole_copies import wait_for_copies
 from ..route_security import read_open_routes, read_stored_overrides
 from ..routes import confirmed_routing
 from ..session import Session
@@ -61,6 +62,7 @@ UNFINISHED = (
     " deployment, or rolls a bad version back."
 )
 KEEPERS_CONFIRM = 6.0  # seconds
+DAMAGE_SHOWS = 45.0  # seconds until a damaged copy can be told from one that catches up
 
 
 @dataclass
@@ -151,7 +153,15 @@ class Examination:
             *needs_attention(self.look, members, slices, self.certificates, self.keepers),
             *of_routes(self.routing, self.session.slice_rules.can_share_routes()),
             *advice.of_changes(self.look),
+            *self._of_copies(),
         ]
+
+    def _of_copies(self) -> list[Finding]:
+        """Only the playbook status waits to tell damage, and only if no member explains it."""
+        if not self.look.holds("majority"):
+            return []
+        waits = self.params["compare"] and self.look.holds("complete")
+        return wait_for_copies(self.session, self.look, DAMAGE_SHOWS if waits else 0.0)
 
     def _of_slices(self) -> list[Finding]:
         session, look, advice = self.session, self.look, self.generation.advice

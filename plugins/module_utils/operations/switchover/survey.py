@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import asdict
 
 from ...basics.errors import AetherError, Data, Options
+from ...cluster.data_loss import UNKNOWN
 from ...cluster.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
 from ...saving.blueprint_files import held_slices
@@ -45,6 +46,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
         for balancer in of_member.values()
         if balancer.is_checking
     }
+    data = session.generation.members.data_names(session, look) if look.reliable else []
     return Survey(
         no_majority=look.why_not("majority") if gathered.told else gathered.sentence(),
         is_complete=look.holds("complete"),
@@ -56,6 +58,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
         balancers=balancers,
         unfit_keepers=unfit_keepers,
         generation=session.generation.name,
+        data=[UNKNOWN] if data is None else data,
     )
 
 

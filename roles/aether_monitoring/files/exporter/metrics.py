@@ -53,6 +53,7 @@ BY_LABELS = {
         "aether_cluster_can_lose_members": "Number of members that it can lose",
         "aether_cluster_quorum": "1: a majority is in sync and has a quorum",
         "aether_cluster_complete": "1: every member is healthy, and all agree",
+        "aether_cluster_data_whole": "1: entities, streams and topics have all their copies",
         "aether_cluster_locked": "1: a playbook holds the cluster's lock; absent without keepers",
         "aether_cluster_stopped": "1: a switchover has stopped the cluster; else absent",
         "aether_cluster_halted": "1: no node runs, and only a playbook starts them",
@@ -67,6 +68,7 @@ BY_LABELS = {
     },
     "code node": {
         "aether_cluster_finding": "1 for each finding, with the codes of aether_quorum_check",
+        "aether_data_finding": "1 for each reason why a partition is not served or lacks a copy",
     },
     "artifact": {
         "aether_slice_wanted_instances": "Wanted instances of a slice",

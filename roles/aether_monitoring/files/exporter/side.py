@@ -37,7 +37,7 @@ from .addresses import Addresses
 from .load import Meter, of_counters, of_gauges
 from .restarts import Restarts
 from .roster import KeepersWord, Roster, with_hearsay
-from .values import Samples, of_certificate, of_keepers, of_look, of_probe, of_routing
+from .values import Samples, of_certificate, of_copies, of_keepers, of_look, of_probe, of_routing
 
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
@@ -181,6 +181,10 @@ class Side:
         ended = advice.ended(asked, reports.keys() - heard)
         samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
         samples.append(("aether_cluster_halted", advice.is_halted(asked)))
+        # A member that hangs uses up the time of the poll, and has an alert of its own.
+        is_late = any(view.trouble and view.trouble.kind == "hanging" for view in asked.views)
+        if asked.holds("majority") and not is_late:
+            samples += of_copies(session.generation.members.data_findings(session, asked, ()))
         return Observation(samples, note, look.have)
 
     def _follow_members(self, views: Sequence[View], keepers: KeepersWord) -> tuple[Look, Look]:

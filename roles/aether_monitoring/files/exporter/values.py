@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from aether.basics.findings import Finding
 from aether.basics.times import seconds_of
 from aether.cluster.answers import Answered
 from aether.cluster.failures import Event, removed_by_product
@@ -77,6 +78,13 @@ def of_look(look: Look, events: Sequence[Event], heard: Collection[str]) -> Iter
         yield "aether_slice_active_instances", len(active), artifact
     for blueprint in removed_by_product(events, witness.blueprints):
         yield "aether_blueprint_removed", 1, blueprint
+
+
+def of_copies(findings: Sequence[Finding]) -> Iterator[Sample]:
+    """Copies that cannot be read count as not whole."""
+    yield "aether_cluster_data_whole", not findings
+    for code, node in sorted({(finding.code, finding.node or "") for finding in findings}):
+        yield "aether_data_finding", 1, code, node
 
 
 def of_routing(routing: Routing) -> Iterator[Sample]:

@@ -16,6 +16,7 @@ from contextlib import closing
 from dataclasses import replace
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
@@ -41,6 +42,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order import (
     lost_majority,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4 import copy_reading
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import (
     rc4 as rc4_api,
 )
@@ -1211,6 +1213,35 @@ def replacement_without_slices(rc4):
     rc4.site.reboot("n3")
     rc4.run("pragmatica.aether.site")
     yield
+
+
+ENTITIES = {"streams": "entity:orders/2", "stream_rate": 2.0}
+
+
+@case("copy_missing", Rc4, **ENTITIES)
+def holder_of_a_copy_ends(rc4):
+    rc4.site.reboot("n3")
+    rc4.world.advance(60)
+    yield
+
+
+@case("copy_damaged", Rc4, **ENTITIES)
+def copy_stops_following(rc4):
+    rc4.site.damage_a_copy("entity:orders")
+    yield
+
+
+@case("data_not_served", Rc4, streams="entity:orders/16")
+def idle_owner_ends(rc4):
+    rc4.site.reboot("n3")
+    rc4.world.advance(60)
+    yield
+
+
+@case("copies_unread", Rc4, **ENTITIES)
+def streams_are_not_listed(rc4):
+    with mock.patch.object(copy_reading, "DECLARED", "/api/v1/unknown"):
+        yield
 
 
 @case("not_added", Rc4)

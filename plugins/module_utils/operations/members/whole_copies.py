@@ -1,0 +1,43 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Waits until each partition of entities, streams and durable topics has all its copies."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ...basics.findings import Finding
+from ...basics.waiting import Polled
+from ...cluster.look import Look
+from ..session import Session
+
+PURPOSE = "Waiting for the copies of entities, streams and topics."
+
+
+def wait_for_copies(
+    session: Session, look: Look, timeout: float, stopping: Sequence[str] = ()
+) -> list[Finding]:
+    """Return what is still wrong with the copies. The wait ends early if only a restart helps."""
+    members = session.generation.members
+    polls = [members.data_findings(session, look, stopping)]
+
+    def poll() -> Polled:
+        polls.append(members.data_findings(session, session.observe(), stopping))
+        return _is_final(polls[-1]), " ".join(finding.problem for finding in polls[-1][:1])
+
+    if timeout > 0 and not _is_final(polls[0]):
+        session.wait(poll, timeout, purpose=PURPOSE)
+    # A poll at the end of the time may get no answers. The one before it says more.
+    is_cut_short = len(polls) > 1 and polls[-2] and not _is_final(polls[-1])
+    return polls[-2] if is_cut_short else polls[-1]
+
+
+def members_to_cure(findings: Sequence[Finding]) -> list[str]:
+    """Return the members whose restart replaces a damaged copy."""
+    return sorted({finding.node for finding in findings if finding.play and finding.node})
+
+
+def _is_final(findings: Sequence[Finding]) -> bool:
+    return not findings or bool(members_to_cure(findings))

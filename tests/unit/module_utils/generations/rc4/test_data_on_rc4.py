@@ -1,0 +1,75 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks, status and plans on a simulated cluster that has entities."""
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from support.plays.rc4_plays import Site
+
+ORDERS = "entity:orders"
+
+
+def formed(**switches):
+    site = Site(**switches)
+    site.play()
+    return site
+
+
+@pytest.fixture
+def site():
+    return formed(streams=f"{ORDERS}/2", stream_rate=2.0)
+
+
+def failure_of(site, **options):
+    with pytest.raises(AetherError) as caught:
+        site.task(quorum_check, **options)
+    return caught.value
+
+
+def test_a_damaged_copy_allows_only_the_stop_of_its_member(site):
+    damaged = site.damage_a_copy(ORDERS)
+    other = min(set(site.names) - {damaged})
+    assert "[copy_missing]" in failure_of(site, without=[other]).message
+    site.task(quorum_check, without=[damaged])
+    site.task(quorum_check)
+
+
+def test_the_end_of_a_change_names_the_member_to_restart(site):
+    damaged = site.damage_a_copy(ORDERS)
+    failure = failure_of(site, require="complete", timeout=60)
+    assert "[copy_damaged]" in failure.message
+    assert failure.data["restart"] == [damaged]
+
+
+def test_status_names_the_partition_and_the_member(site):
+    assert site.task(info)["attention"] == []
+    damaged = site.damage_a_copy(ORDERS)
+    (entry,) = site.task(info)["attention"]
+    assert f"Partition 0 of the keyspace orders: the copy on {damaged}" in entry["sentence"]
+    assert entry["play"] == "site"
+
+
+def test_an_idle_copy_does_not_count_once_its_member_has_ended():
+    site = formed(streams=ORDERS)
+    site.reboot("n3")
+    site.world.advance(60)
+    assert site.task(info)["attention"][-1]["sentence"].startswith("Partition 0")
+
+
+def test_a_full_restart_needs_its_own_consent(site):
+    with pytest.raises(AetherError, match=r"the keyspace orders.*\[data_loss\]"):
+        site.plan("full_restart")
+    plan = site.plan("full_restart", allow_data_loss=True)
+    assert "This loses the contents of the keyspace orders." in plan["summary"]
+    assert plan["remaining"][-1] == "Lost: the previous contents of the keyspace orders."
+
+
+def test_a_cluster_without_data_loses_none():
+    plan = formed().plan("full_restart")
+    assert "contents" not in " ".join([*plan["summary"], *plan["remaining"]])
