@@ -69,8 +69,8 @@
 - name: Form the cluster anew
   ansible.builtin.import_playbook: form_anew.yml
 
-# They wait only 75 s for each other.
-- name: Start the nodes of a new cluster of 1.0.0-rc4 together
+# They wait for each other, so this saves time. Further members join in a later play.
+- name: Start the three founders of a new cluster of 1.0.0-rc4 together
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=true) }}"
   strategy: linear
   any_errors_fatal: false

@@ -20,6 +20,11 @@
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
+    - name: Stop admitting the members that have left
+      pragmatica.aether._aether_admission:
+        phase: at_end
+      run_once: true
+
     - name: Shut out the hosts that a change has removed
       pragmatica.aether._aether_firewall:
         phase: at_end

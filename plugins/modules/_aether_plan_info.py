@@ -130,10 +130,6 @@ options:
     description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
     type: bool
     default: false
-  repeated_replacements:
-    description: The value of C(aether_repeated_replacements).
-    type: bool
-    default: false
   profile:
     description: The row of the runbook's sizing table that the hosts must keep.
     type: str

@@ -67,6 +67,7 @@ from ..module_utils.basics.waiting import wait_for
 from ..module_utils.host.firewall.state import read_filter
 from ..module_utils.host.installed import service
 from ..module_utils.host.installed.belonging import node_id_of, peers_of
+from ..module_utils.host.installed.launcher_files import has_launcher
 from ..module_utils.host.installed.obstacles import NEEDS, OF_NODE, obstacles_of
 from ..module_utils.host.jars.node_jar import installed
 from ..module_utils.host.preflight import listening
@@ -159,6 +160,7 @@ def main() -> None:
         boot_id=machine.boot_id(),
         node_id=node_id_of(command),
         peers=peers_of(command),
+        has_launcher=has_launcher(command),
         ports=ports + of_keeper,
         spare_port=0,
         listen_errors=errors,

@@ -176,8 +176,7 @@ options:
         type: dict
         default: {}
   identity:
-    description: Give the unit that the host has another id and peer list. A node of 1.0.0-rc4 needs
-      that to start with its previous files.
+    description: Start a node of 1.0.0-rc4 as one of the founders of a new cluster.
     type: dict
     suboptions:
       node_id:
@@ -189,6 +188,12 @@ options:
         type: list
         elements: str
         default: []
+  launcher:
+    description:
+      - Without O(state), whether the launcher of a node of 1.0.0-rc4 may start it again.
+      - V(paused) ends after two minutes. A stop implies V(held), and a start V(armed).
+    type: str
+    choices: [armed, paused, held]
   process:
     description:
       - A node that runs without systemd, as M(pragmatica.aether._aether_adopt_info) returns it.
@@ -259,12 +264,19 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.api.redaction import scrubbed
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
+from ..module_utils.basics.waiting import wait_for
 from ..module_utils.generations.rc4.ids import name_in
 from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, with_identity
 from ..module_utils.host.installed.drop_in_changes import note_start
+from ..module_utils.host.installed.launcher_files import (
+    FOR_A_RESTART,
+    FOR_GOOD,
+    LauncherFiles,
+    has_launcher,
+)
 from ..module_utils.host.installed.running import overwritten, refuse_foreign
 from ..module_utils.host.installed.secret_files import remove_secrets
-from ..module_utils.host.installed.service import end, last_start, secrets
+from ..module_utils.host.installed.service import end, ended, last_start, secrets
 from ..module_utils.host.installed.written_files import FILE, WrittenFiles
 from ..module_utils.host.notes.locking import change_lock
 from ..module_utils.host.notes.notes import SOON
@@ -273,6 +285,7 @@ from ..module_utils.host.system.machine import read_text
 from ..module_utils.host.system.unit import UNIT, UNMASK, is_masked, properties
 from ..module_utils.host.uninstall.removal import purge
 
+JOB_BEGINS_WITHIN = 10.0  # seconds
 COMMANDS = {"started": "start", "restarted": "restart", "stopped": "stop"}
 LOCK = {
     **required(run="str", boot="str"),
@@ -287,6 +300,7 @@ FILES = {
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {
     "state": {"choices": list(COMMANDS)},
+    "launcher": {"choices": ["armed", "paused", "held"]},
     **options(enabled=bool, replace_foreign=False, restart_on_change=False),
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
     "snapshot": {"type": "dict", "options": SNAPSHOT},
@@ -308,6 +322,32 @@ def systemctl(module: Any, command: str, *words: str) -> None:
         module.fail_json(msg=with_code(text, "systemctl"))
 
 
+def change_launched_node(module: Any, state: str) -> None:
+    """The launcher may wait for long, so its start must not block."""
+    given = module.params
+    systemctl(module, "stop", given["service"])
+    if state == "stopped":
+        return
+    founders = given["identity"]["peers"] if given["identity"] else []
+    LauncherFiles(given["install_dir"]).invite(founders)
+    systemctl(module, "start", "--no-block", given["service"])
+    wait_for(lambda: not ended(properties(module)), JOB_BEGINS_WITHIN)
+
+
+def direct_launcher(module: Any, wanted: str) -> None:
+    """Disarm the launcher, or arm it again."""
+    files = LauncherFiles(module.params["install_dir"])
+    if not has_launcher(read_text(UNIT % module.params["service"])):
+        text = "The node on this host has no launcher, so it could not return. Run status."
+        module.fail_json(msg=with_code(text, "no_adapter"))
+    if module.check_mode:
+        return
+    if wanted == "armed":
+        files.release()
+    else:
+        files.hold(FOR_GOOD if wanted == "held" else FOR_A_RESTART)
+
+
 def change_service(module: Any, state: str | None, unit_changed: bool) -> bool:
     """Bring the service to the wanted state. Returns whether that changes anything."""
     service = module.params["service"]
@@ -324,7 +364,10 @@ def change_service(module: Any, state: str | None, unit_changed: bool) -> bool:
     if switches or unit_changed or unit["NeedDaemonReload"] != "no":
         systemctl(module, "daemon-reload")
     if state and acts:
-        systemctl(module, COMMANDS[state], service)
+        if has_launcher(read_text(UNIT % service)):
+            change_launched_node(module, state)
+        else:
+            systemctl(module, COMMANDS[state], service)
         if module.params["node_id"]:
             note_start(service)
     return acts or switches
@@ -388,7 +431,10 @@ def main() -> None:
         if snapshot:
             files.take_snapshot(snapshot)
         files.write_all()
-    if given["identity"]:
+    is_launched = has_launcher(read_text(UNIT % service))
+    if given["launcher"] or (is_launched and state == "stopped"):
+        direct_launcher(module, given["launcher"] or "held")
+    if given["identity"] and not is_launched and os.path.exists(UNIT % service):
         unit = with_identity(read_text(UNIT % service), **given["identity"])
         files.replace(UNIT % service, {"content": unit, "mode": 0o644})
     if state and is_real and given["process"]:

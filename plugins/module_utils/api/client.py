@@ -7,9 +7,9 @@
 A host that lacks httpx sends them with ``standard_http.py``, and so does every keeper.
 
 A request is a read, a probe (a POST that changes nothing) or a write. Reads are
-repeated after network errors and from overloaded nodes. A write that ends with an error may have
-been applied (docs/product.md 4), so it is repeated only after a read has shown that it had no
-effect.
+repeated after network errors, from overloaded nodes, and while the answer is "not yet". A write
+that ends with an error may have been applied (docs/product.md 4), so it is repeated only after a
+read has shown that it had no effect.
 
 Answers are untrusted. Each has a deadline and a maximum size. Its document is exact, and what a
 message quotes of it is cleaned (``deadlines.py``, ``untrusted.py``).
@@ -40,6 +40,7 @@ from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble, at_port
 from .exchange import REQUEST_ID, Connections, Incoming, NoResponse, Outgoing
+from .not_yet import PAUSE, Patience, says_not_yet
 from .proxy import proxy_of
 from .request_log import Request, log_request
 from .routing import OUT_OF_REACH, Way, current_way
@@ -144,9 +145,9 @@ class Client:
 
     ``connect_timeout``: seconds until a connection fails. ``read_timeout``: seconds without a byte
     until an endpoint counts as hanging. One request with its retries never takes longer than the
-    sum of both. ``allow_writes``: False in check mode. The client then refuses writes. ``tls``: the
-    options of ``tls_context``. ``former_ports``: ``HOST:PORT`` of an endpoint -> the port on which
-    its node listens until it restarts.
+    sum of both, unless the answer is "not yet". ``allow_writes``: False in check mode. The client
+    then refuses writes. ``tls``: the options of ``tls_context``. ``former_ports``: ``HOST:PORT`` of
+    an endpoint -> the port on which its node listens until it restarts.
     """
 
     def __init__(
@@ -188,6 +189,7 @@ class Client:
             self._headers["X-API-Key"] = api_key
         self._connections: dict[str, Connections] = {}
         self._down: set[str] = set()  # URLs whose last request got no connection
+        self._patience = Patience()
         self._sockets: dict[str, WeakSet[socket.socket]] = defaultdict(WeakSet)
 
     def close(self) -> None:
@@ -235,7 +237,24 @@ class Client:
         It is repeated after connection errors and answers such as 503. A read that timed out is
         not: the member hangs, and the caller asks again anyway. A member that was down gets one
         try only, because each try at a dead host takes seconds. ``most``: bytes of the answer.
+
+        An answer that only says "not yet" is waited out, as long as ``not_yet.py`` allows. With
+        ``retries=0`` it is not, and a status in ``accept`` is always final.
         """
+        while True:
+            try:
+                answer = self._read_with_retries(endpoint, path, accept, retries, most)
+            except EndpointTrouble as error:
+                if not (retries and says_not_yet(error) and self._patience.may_wait(path)):
+                    raise
+                self._sleep(PAUSE)
+            else:
+                self._patience.renew(path)
+                return answer
+
+    def _read_with_retries(
+        self, endpoint: Endpoint, path: str, accept: Collection[int], retries: int, most: int
+    ) -> Answer:
         attempt, retries = 0, 0 if endpoint.url in self._down else retries
         with self.within() as deadline:
             while True:

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import contextlib
 import contextvars
+import math
 import socket
 import threading
 import time
@@ -103,6 +104,12 @@ def not_counted() -> Iterator[None]:
     finally:
         for deadline, ends in around:  # threads that share one wait at the same time
             deadline.ends = max(deadline.ends, ends + time.monotonic() - begun)
+
+
+def time_left() -> float:
+    """Return the seconds until the deadline around this call. Without one, they are infinite."""
+    deadline = _current.get()
+    return deadline.left() if deadline else math.inf
 
 
 def leave(seconds: float) -> None:

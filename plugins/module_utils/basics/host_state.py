@@ -52,6 +52,10 @@ class HostState:
     peers: Sequence[str] = ()  # of the unit, which count from the next start
     repositories: Sequence[str] = ()
     configured_ports: Mapping[str, int] = field(default_factory=dict)
+    has_launcher: bool = False  # then ``peers`` is its list of members
+    lacks_adapter: bool = False  # a node of rc4 that release 0.15.0 has installed
+    members: Sequence[str] = ()  # the lines of the launcher's list
+    adapters: Mapping[str, str] = field(default_factory=dict)  # by release, a digest of the source
     foreign: Sequence[str] = ()  # a unit or configuration that the collection has not written
     drop_ins: Sequence[Data] = ()
     digests: Mapping[str, str] = field(default_factory=dict)

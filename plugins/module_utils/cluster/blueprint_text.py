@@ -111,6 +111,18 @@ def with_notes(text: str, note: str, numbers: Mapping[str, int]) -> str:
     return "".join(changed)
 
 
+def with_lines(text: str, lines: str, needs_them: Callable[[Data], bool]) -> str:
+    """Put ``lines`` first in each ``[[slices]]`` table for whose values ``needs_them`` is true."""
+    changed = []
+    for table, entry in _tables(text):
+        if entry is not None and needs_them(entry):
+            header, *body = _statements(table)
+            changed += [header.rstrip("\n"), "\n", lines, *body]
+        else:
+            changed.append(table)
+    return "".join(changed)
+
+
 def noted_counts(text: str) -> dict[str, int]:
     """Read the user's counts that the collection has replaced. 0 for any other slice."""
     if COUNT_NOTE not in text:

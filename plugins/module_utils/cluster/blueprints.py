@@ -109,6 +109,7 @@ class Floor:
     instances: int = 1
     minimum: int = 1
     holds_counts: bool = True  # whether a count is also the minimum
+    counts_drift: bool = False  # whether the autoscaler changes counts without a real load
 
     def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[Finding]:
         if instances < self.instances:

@@ -70,27 +70,14 @@ class Instance:
 
 
 @dataclass(frozen=True)
-class Replacement:
-    """The leader's record that the process ``new`` is to take the seat of ``old``.
-
-    ``ends``: the limit of its ``phase``, in seconds since 1970 (docs/product-rc4.md 5).
-    """
-
-    old: str
-    new: str
-    phase: str
-    reason: str = ""
-    ends: float = 0.0
-
-
-@dataclass(frozen=True)
 class Processes:
     """The node ids that a member knows, each of one process.
 
     ``own``: its id. ``voters``: those with a seat, also dead ones; empty before the cluster has
     formed. ``live``: those that it hears, also without a seat. ``dead``: those that it has lost.
     ``stage``: of the list of voters, as the product calls it. ``known``: all that it has heard of.
-    ``replacements``: only the leader's view has them, and only if its release can replace members.
+    ``wanted``, ``floor``: the number of seats, and the smallest possible one. Only the leader's
+    view has them, once the cluster has its configuration.
     """
 
     own: str
@@ -99,7 +86,8 @@ class Processes:
     dead: tuple[str, ...] = ()
     stage: str = ""
     known: tuple[str, ...] = ()
-    replacements: tuple[Replacement, ...] | None = None
+    wanted: int = 0
+    floor: int = 0
 
 
 @dataclass(frozen=True)

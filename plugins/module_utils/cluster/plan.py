@@ -43,8 +43,8 @@ class Step:
     ``raised_counts``: the instance counts that rise once the node has joined.
     ``most_instances``: the count that a graceful removal keeps each slice at or below; else 0.
 
-    What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id that the
-    node starts with; empty if that is its name.
+    What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id of a
+    founder; empty if the id is the node's name, or if its launcher chooses it.
     """
 
     node: str
@@ -84,10 +84,10 @@ class Step:
     # Wanted instances and minimum of each slice before the first step.
     numbers: Mapping[str, Sequence[int]] = field(default_factory=dict, hash=False)
     # Where each process has a fresh id:
-    ids: tuple[str, ...] = ()  # those of ``peers``
-    has_started: bool = False  # an earlier run has started ``node_id``; this step waits for it
-    successor: str = ""  # for a stop: the id to reserve first, which starts on another host
-    seats: int = 0  # how many voters the cluster has, with dead ones
+    seats: int = 0  # how many the cluster is to have once the step is done; 0 keeps the number
+    awaits_partner: bool = False  # a joiner that gets its seat only together with a later one
+    only_resizes: bool = False  # the member runs, and stays as it is
+    has_new_files: bool = False  # the restart changes its configuration
 
     @property
     def running_after(self) -> tuple[str, ...]:
@@ -129,6 +129,9 @@ class Want:
     ``last_ids``: the id that each host has started with last, where hosts note it. ``listed_ids``:
     all in the peer lists of the hosts. ``crosses``: the nodes start with another generation of
     Aether than the members run.
+    ``without_adapter``: they run 1.0.0-rc4 as release 0.15.0 of the collection has installed it.
+    ``admitted``: the adapter of each running member admits them.
+    ``damaged``: their restart cures a copy of a partition.
     ``maintenance``: for rolling_reboot, member -> what happens on its host; empty if nothing does.
     """
 
@@ -142,7 +145,6 @@ class Want:
     allow_even: bool = False
     allow_small: bool = False
     allow_large: bool = False
-    repeated_replacements: bool = False
     new_node_first: bool = False
     trial_seconds: float = 0.0
     differing: Sequence[str] = ()
@@ -163,6 +165,9 @@ class Want:
     graceful_or_hooked: Sequence[str] = ()
     last_ids: Sequence[str] = ()
     listed_ids: Sequence[str] = ()
+    without_adapter: Sequence[str] = ()
+    admitted: Sequence[str] = ()
+    damaged: Sequence[str] = ()
     crosses: bool = False
     maintenance: Mapping[str, str] = field(default_factory=dict, hash=False)
 

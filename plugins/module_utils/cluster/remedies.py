@@ -31,8 +31,6 @@ class Remedy(NamedTuple):
 
 
 BY_HAND = Remedy(NO_PLAY)
-# On 1.0.0-rc4 a restart of one member uses up the cluster's replacement.
-A_RESTART = Remedy(RESTART, on_rc4=FULL_RESTART)
 # There site stops no node that answers.
 SITE_ON_APRIL = Remedy(SITE, on_rc4=NO_PLAY)
 DEPLOY = Remedy(
@@ -90,9 +88,8 @@ REMEDIES = {
     "halted": Remedy(SITE),
     "halting": Remedy(SITE),
     "forming": Remedy(SITE),
-    "replacing": BY_HAND,
-    "cannot_replace": Remedy(FULL_RESTART),
-    "idle_member": Remedy(FULL_RESTART),
+    "open_seats": Remedy(SITE),
+    "no_adapter": Remedy(FULL_RESTART),
     "failed_migration": Remedy("migrations -e aether_migration_retry={database}"),
     # Entities, streams and durable topics
     "data_not_served": Remedy(SITE),
@@ -138,7 +135,7 @@ REMEDIES = {
     "damaged_state": BY_HAND,
     "newer_release": BY_HAND,
     "short_interval": Remedy("keeper"),
-    "node_certificate": A_RESTART,
+    "node_certificate": Remedy(RESTART),
     "invalid_certificate": Remedy(f"{RESTART} -e aether_validate_certs=false"),
     "own_certificate": Remedy("authority"),
     "authority_certificate": BY_HAND,
@@ -146,9 +143,9 @@ REMEDIES = {
     "not_ours": Remedy("adopt", on_rc4=NO_PLAY),
     "missing_jar": Remedy(SITE),
     "firewall": Remedy(SITE),
-    "former_address": A_RESTART,
+    "former_address": Remedy(RESTART),
     "former_addresses": Remedy(FULL_RESTART),
-    "not_applied": A_RESTART,
+    "not_applied": Remedy(RESTART),
     "not_enabled": Remedy(RESTART),
     "other_release": Remedy("upgrade"),
     "other_secret": Remedy(FULL_RESTART),

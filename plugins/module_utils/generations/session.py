@@ -65,7 +65,7 @@ class Session(session.Session):
         (``unknown_api``) if all endpoints answer, but with no known dialect.
         """
         step = Step.from_data(self.params.get("step") or {})
-        if step.node_id:  # no member may run that shows it
+        if step.seats:  # no member may run that shows it
             return GENERATIONS[rc4.NAME]
         api = self.params.get("api") or "auto"
         if api != "auto":

@@ -15,18 +15,22 @@ import time
 from collections.abc import Sequence
 from fnmatch import fnmatch
 from glob import glob
+from pathlib import Path
 from typing import Any
 
 from ..basics.errors import Data
 from ..basics.files import read_json
 from ..basics.host_state import HostState
 from ..basics.options import options
+from .config.description import digest
 from .config.sections import repositories_in
 from .disk import Disk
 from .firewall.state import read_filter
-from .installed.belonging import node_id_of, peers_of
+from .installed.adapter import compiled_source
+from .installed.belonging import has_fresh_ids, node_id_of, peers_of
 from .installed.booting import is_locked
 from .installed.credentials import running_credentials
+from .installed.launcher_files import LauncherFiles, has_launcher
 from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
 from .installed.ownership import RELEASE, known, name_of, shared_folders
 from .installed.relocation import configured_ports, left_behind
@@ -123,6 +127,11 @@ def running_keeper(module: Any, service: str) -> dict[str, str]:
     return {path: described(module, path) for path in paths if os.path.lexists(path)}
 
 
+def adapters_of(install_dir: str, releases: Sequence[str]) -> dict[str, str]:
+    sources = {name: compiled_source(Path(install_dir, "releases", name)) for name in releases}
+    return {name: digest(source) for name, source in sources.items() if source}
+
+
 def _is_disabled(service: str) -> bool:
     return is_own(UNIT % service) and not starts_at_boot(service)
 
@@ -180,6 +189,10 @@ def inspect_host(module: Any) -> HostState:
         has_secrets=bool(secret_files(service)),
         peers=peers_of(command),
         node_id=node_id_of(command),
+        has_launcher=has_launcher(text),
+        lacks_adapter=has_fresh_ids(text),
+        members=[member.line for member in LauncherFiles(given["install_dir"]).members()],
+        adapters=adapters_of(given["install_dir"], names),
         **running,
         credentials=running_credentials(service, config_dir or given["config_dir"]),
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),

@@ -17,7 +17,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.connection import CONNECTION_SPEC
@@ -32,6 +32,7 @@ from ..basics.waiting import LONGEST_PAUSE, Polled, Purpose, Waited, wait_until
 from ..cluster.entries import Entries
 from ..cluster.failures import Event
 from ..cluster.look import Look, separate_clusters
+from ..cluster.member_step import Graceful
 from ..cluster.model import ON_DUTY, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
 from .disks import Disks
@@ -46,6 +47,13 @@ OWN_OPTIONS = {"endpoints", "members", "retired", "api"}
 UNEXPECTED = ("not_aether", "unauthorized", "error")
 
 Question = Callable[..., Any]  # its first arguments are the client and an endpoint
+
+
+class MemberHost(NamedTuple):
+    """``run``: as ``Session.on_host``. ``graceful``: None if the member has no load balancer."""
+
+    run: Callable[..., Data]
+    graceful: Graceful | None
 
 
 @dataclass(eq=False)
@@ -75,6 +83,7 @@ class Session(ABC):
     folder: str | None = None
     disks: Disks | None = None
     from_host: Callable[[str, Path], None] | None = None  # fetches a file of the task's host
+    host_of_member: Callable[[str], MemberHost | None] | None = None  # with an inventory
     transport: Any = None
     watches: bool = False
     presumes: bool = False

@@ -17,6 +17,7 @@ from ..basics.names import base
 from ..basics.text_files import toml
 from ..cluster.blueprint_text import renamed_in, with_numbers
 from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of, with_counts
+from ..cluster.count_holds import without_holds
 from ..cluster.succession import with_id
 from .state import Kept, Part, State, is_same
 
@@ -156,6 +157,7 @@ def _as_kept(file: Blueprint, state: State) -> Blueprint:
 
 def _without_counts(file: Blueprint) -> object:
     """Make files comparable: a deployment may have taken the counts from the inventory."""
+    file = without_holds(file)
     plain = file if file.more else made_of(file.id, file.slices)
     lowest = {entry.artifact: entry.own_minimum for entry in file.slices}
     return toml.loads(with_counts(plain, lowest).text)

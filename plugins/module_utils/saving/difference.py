@@ -106,6 +106,11 @@ class Difference:
         missing = [step for step in self.missing if step.kind != "pause"]
         return Difference(missing, [step for step in self.newer if step.kind != "pause"])
 
+    def without_counts(self) -> Difference:
+        """Leave out the instance counts, for a cluster whose autoscaler changes them any time."""
+        missing = [step for step in self.missing if step.kind != "count"]
+        return Difference(missing, [step for step in self.newer if step.kind != "count"])
+
     def sentences(self) -> list[str]:
         return [step.why for step in self.missing + self.newer]
 

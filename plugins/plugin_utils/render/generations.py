@@ -13,7 +13,7 @@ from statistics import mode
 from typing import Any
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.generations.nodes import NODES, api_of
+from ...module_utils.basics.release import RC4
 from ...module_utils.generations.rc4.ids import members_now, name_in
 from ...module_utils.host.jars.node_jar import generation_on, of_jar
 from ..inventory.variables import Variables, value_of
@@ -67,7 +67,7 @@ def listed_members(seen: Seen) -> set[str]:
 
 
 def _returns(seen: Seen) -> bool:
-    return NODES[api_of(generation_on(seen))].RETURNS
+    return generation_on(seen) != RC4 or bool(seen.get("has_launcher"))
 
 
 @cache

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleError
 
 from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.release import RC4
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of, api_started_with
 from ...module_utils.host.config.node import Membership
@@ -39,8 +40,8 @@ def next_start(inventory: Inventory) -> Data:
         problems.append(f"There, {NOT_OURS % ' and '.join(state.foreign)}")
     if not release:
         problems.append("Set aether_jar or aether_jar_url.")
-    if not NODES[api].RETURNS:
-        problems = ["Each start of 1.0.0-rc4 needs a fresh id from a plan. Use the playbook site."]
+    if api == RC4 and not state.has_launcher:
+        problems = ["The first start of 1.0.0-rc4 needs a plan. Use role aether_roll, or site."]
     if problems:
         message = f"No changes were made on {variables.host}. {' '.join(problems)}"
         raise AnsibleError(with_code(message, "configuration"))

@@ -24,6 +24,7 @@ from ...module_utils.generations.nodes import NODES, api_of
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.config.sections import Database
+from ...module_utils.host.installed.launcher_files import has_launcher
 from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.shared_file import with_lines
 from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
@@ -32,6 +33,7 @@ from ..inventory.app_access import has_keys
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart
 from ..inventory.variables import Variables, value_of
+from .launcher import launcher_files
 from .runtimes import java_of, python_of
 from .units import UNIT, unit
 
@@ -92,6 +94,8 @@ class NodeFiles:
             return {**found, "purge": self["purge"] and leaves}
         fence = self.unit_path + ".d/replaced.conf"
         found.update(enabled=self.kind.RETURNS, files=self.files(), absent=[fence])
+        if has_launcher(self.unit()):
+            found["files"] += launcher_files(self.variables)
         return taking_over(found, self.step.adoption) if self.step.adoption else found
 
     def wanted_start(self) -> Data:
@@ -152,6 +156,7 @@ class NodeFiles:
             self.kind.UNIT,
             self.variables,
             node_id=plain_value(node, "aether_node_id"),
+            member=plain_value(self.step.node, "aether_node_id"),
             group=plain_value(self.group, "aether_user_group"),
             java=plain_value(java_of(self.variables), "aether_java"),
             python=python_of(self.variables),

@@ -7,10 +7,8 @@
 from __future__ import annotations
 
 import json
-import re
 import tomllib
-from collections.abc import Iterator, Mapping, Sequence
-from importlib.util import resolve_name
+from collections.abc import Mapping, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -27,41 +25,13 @@ from ..inventory.cluster import Member
 from ..inventory.paths import ROOT
 from ..inventory.variables import Variables, value_of
 from .node_files import secret_file, secrets
+from .program import program_files
 from .units import UNIT, unit
 
-SHARED = ROOT / "plugins" / "module_utils"
 KEEPER = ROOT / "roles" / "aether_keeper" / "files" / "aether_keeper.py"
 EXPORTER = ROOT / "roles" / "aether_monitoring" / "files" / "aether_exporter.py"
-IMPORT = re.compile(r"^ *from ([\w.]+) import (\([^)]*\)|.*)", re.M)
 JSON: Any = {"indent": 4, "sort_keys": True}
 MINTED = "AETHER_MINTED_CERTIFICATES"
-
-
-def program_files(program: Path) -> dict[str, str]:
-    """The folder of the program, and what it imports of module_utils, as ``aether``.
-
-    No more than that: ansible-core searches each character of a module's options for secrets.
-    The folders below ``aether`` go without their ``__init__.py``. An earlier release may write
-    a file with the name of such a folder, and its program must then find that file.
-    """
-    own = {str(path.relative_to(program.parent)): path for path in program.parent.rglob("*.py")}
-    files = {"aether/%s" % path.relative_to(SHARED): path for path in SHARED.rglob("*.py")} | own
-    texts: dict[str, str] = {}
-    waiting = [*own, "aether/__init__.py"]
-    for name in waiting:  # grows by what each file imports
-        if name in files and name not in texts:
-            texts[name] = files[name].read_text(encoding="utf-8")
-            waiting += _imported(name, texts[name])
-    return dict(sorted(texts.items()))
-
-
-def _imported(name: str, text: str) -> Iterator[str]:
-    """Paths of the files that a file may import. ``name``: its own path."""
-    folder = ".".join(PurePosixPath(name).parts[:-1])
-    for module, names in IMPORT.findall(text):
-        package = resolve_name(module, folder).replace(".", "/")
-        yield "%s.py" % package
-        yield from ("%s/%s.py" % (package, n) for n in re.findall(r"\w+", names))
 
 
 def toml_reader() -> dict[str, str]:

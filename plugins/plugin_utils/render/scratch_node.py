@@ -18,7 +18,9 @@ from typing import Any
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
 from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.generations.rc4.launch_rules import founding
 from ...module_utils.host.config.startup import KEY_DEMANDED, placeholders
+from ...module_utils.host.installed.launcher_files import has_launcher
 from ..inventory.variables import Variables
 from .node_files import NodeFiles
 from .units import HARDENING, unit
@@ -68,10 +70,22 @@ class ScratchNode:
     def _command(self, lines: list[str]) -> list[str]:
         """That of the unit, with the release that the link ``current`` does not lead to yet."""
         line = next(line for line in lines if line.startswith("ExecStart="))
-        words = shlex.split(re.sub(r"([%$])\1", r"\1", line.partition("=")[2]))
+        words = shlex.split(re.sub(r"([%$])\1", r"\1", self._as_founder(line).partition("=")[2]))
         folder = self.node["install_dir"]
         release = "%s/releases/%s/" % (folder, self.release)
         return [w.replace(folder + "/current/", release) if self.release else w for w in words]
+
+    def _as_founder(self, line: str) -> str:
+        """Fill in what a launcher would choose, for a cluster that never forms."""
+        if not has_launcher(line):
+            return line
+        sockets = dict(entry.split(":", 1) for entry in self.node.step.entries)
+        own = sockets.pop(self.node.node_id)
+        others = {f"peer{number}": socket for number, socket in enumerate(sockets.values())}
+        launch = founding(self.name, {self.name: own, **others}, 1)
+        for name, value in launch.variables().items():
+            line = line.replace(f"${{{name}}}", value)
+        return line
 
     def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
         """``outcome``: what _aether_scratch returned for the node."""

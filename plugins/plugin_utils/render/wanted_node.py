@@ -16,7 +16,7 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
-from ...module_utils.generations.nodes import NODES, api_started_with
+from ...module_utils.generations.nodes import api_started_with
 from ...module_utils.host.config.description import (
     digest,
     permissions,
@@ -52,7 +52,6 @@ def wanted_node(
         action="",
         entries=tuple(peers),
         endpoints=endpoints,
-        node_id="" if NODES[api].RETURNS else seen["node_id"],
         api=api,
         group=seen["default_group"],
         repositories=tuple(seen["repositories"]),

@@ -44,6 +44,8 @@ def demand_after(run: RunState, later_hosts: Collection[str]) -> Demand:
         return Demand()
     stopped = {step.node for step in done if step.action == "stop"}
     started = {step.node for step in done if step.action != "stop"}
+    if done and done[-1].awaits_partner:  # it has no seat yet
+        started.remove(done[-1].node)
     joining = {step.node for step in pending if step.new}
     members = {*plan.members, *plan.baseline} - joining - stopped.difference(plan.members)
     expected = set(plan.baseline) if lacks_majority else healthy

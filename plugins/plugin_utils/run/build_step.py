@@ -40,12 +40,14 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     adoption = run.own.adopted_nodes.get(run.host, {}) if plan.change == "adopt" else {}
     waits = _waits(variables)
     tries_scratch_node = _tries_scratch_node(planned, variables)
-    graceful = _graceful(variables) if _may_be_graceful(run, planned) else None
-    leaves_balancer = graceful is not None and planned.node in planned.running
+    graceful = graceful_of(variables) if _may_be_graceful(run, planned) else None
+    joins_seats = bool(planned.seats) and planned.action == "join"  # it may run without a seat
+    is_serving = planned.node in planned.running and not joins_seats
+    leaves_balancer = graceful is not None and is_serving
     stays_out = planned.action == "restart" and _leaves(run)
     waits_for_balancer = leaves_balancer and planned.action != "stop" and not stays_out
-    before_hook = _hook(run, "aether_before_member", variables)
-    after_hook = _hook(run, "aether_after_member", variables)
+    before_hook = "" if planned.only_resizes else _hook(run, "aether_before_member", variables)
+    after_hook = "" if planned.only_resizes else _hook(run, "aether_after_member", variables)
     hook_action = _hook_action(planned, variables)
     reboot = hook_action == "reboot"
     runs_now = planned.node in plan.baseline or not variables.get("ansible_check_mode")
@@ -55,6 +57,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     own_parts = _parts(after_hook, waits_for_balancer)
     checks_quorum = _checks_quorum(run, planned, variables)
     starts_keeper = _starts_keeper(run, planned, variables)
+    gets_first_traffic = starts_keeper and not planned.awaits_partner
     keeps_capacity = graceful is not None and _restores_counts(run, planned)
     drains_next = planned.drain and not (before_hook or drains_first or reboot)
     is_busy = needs_each_instance(planned, plan.steps, plan.change)
@@ -89,7 +92,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         hook_action=hook_action,
         restores_counts_among=planned.running_after if keeps_capacity else (),
         returns_to_balancer=graceful is not None and not stays_out,
-        waits_for_balancer=waits_for_balancer or (starts_keeper and graceful is not None),
+        waits_for_balancer=waits_for_balancer or (gets_first_traffic and graceful is not None),
         built_at=utc(),
         unfinished_at_start=UnfinishedStep(hook_action, noted_parts | own_parts).as_line(),
         unfinished_at_end=UnfinishedStep(hook_action, noted_parts - own_parts).as_line(),
@@ -121,7 +124,7 @@ def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None
         return None
     # The play site repairs keepers later, and without them no health check succeeds.
     may_wait = is_member and run.plan.change != "start" and _gets_traffic(run)
-    graceful = _graceful(variables) if BALANCER in note.parts and may_wait else None
+    graceful = graceful_of(variables) if BALANCER in note.parts and may_wait else None
     after_hook = _hook(run, "aether_after_member", variables) if AFTER_HOOK in note.parts else ""
     own_parts = _parts(after_hook, graceful is not None)
     if not own_parts:
@@ -167,6 +170,8 @@ def _checks_quorum(run: RunState, planned: Step, variables: Variables) -> bool:
     # Where the API shows no peer lists, only aether_node knows whom each member has to see.
     if any(set(peers) != set(planned.peers) for peers in planned.disk_lists.values()):
         return False
+    if planned.seats and planned.action == "join":  # it may get its seat only with a later node
+        return False
     return run.plan.change != "start" and planned.action != "form"
 
 
@@ -185,7 +190,8 @@ def _starts_keeper(run: RunState, planned: Step, variables: Variables) -> bool:
     # A successor with the old id is cut off until the others restart (docs/product.md 2). Only a
     # graceful run, which moves instances there, delays that.
     takes_instances = run.plan.change == "replace" and _has_drains(run, variables)
-    return planned.action == "join" and (planned.new or takes_instances)
+    is_joining = planned.action == "join" and not (planned.all_stopped or planned.only_resizes)
+    return is_joining and (planned.new or takes_instances)
 
 
 def _waits(variables: Variables) -> bool:
@@ -199,9 +205,8 @@ def _is_old(lock: HeldLock, variables: Variables) -> bool:
 
 
 def _tries_scratch_node(planned: Step, variables: Variables) -> bool:
-    """Try first what has no rollback: a process that is replaced under a fresh id."""
-    is_replaced = bool(planned.node_id) and planned.action != "form"
-    return is_replaced and bool(value_of("aether_scratch_node", variables))
+    """Try new files before the member stops, where its return takes a while."""
+    return planned.has_new_files and bool(value_of("aether_scratch_node", variables))
 
 
 def _has_drains(run: RunState, variables: Variables) -> bool:
@@ -212,10 +217,11 @@ def _may_be_graceful(run: RunState, planned: Step) -> bool:
     """A restart after the plan's steps may meet slices that were restored meanwhile."""
     follows_steps = planned.action == "restart" and not planned.count
     is_ruled_out = run.plan.skips_drains and not follows_steps
-    return planned.action != "form" and _gets_traffic(run) and not is_ruled_out
+    is_idle = planned.action == "form" or planned.only_resizes or run.plan.anew
+    return not is_idle and _gets_traffic(run) and not is_ruled_out
 
 
-def _graceful(variables: Variables) -> Graceful | None:
+def graceful_of(variables: Variables) -> Graceful | None:
     if variables.get("ansible_check_mode") or not is_graceful(variables):
         return None
     has_keeper = value_of("aether_keeper", variables)

@@ -14,7 +14,6 @@ from ..inventory.cluster import Inventory
 from ..run_state import RunState
 from .batch import APPLY, Batch
 from .play_hosts import batches_of, is_order_unknown
-from .steps_left import starts_together
 
 PLAYBOOKS = {
     "start": "site",
@@ -117,8 +116,6 @@ def _cannot_roll(run: RunState, inventory: Inventory) -> str:
     plan = run.plan
     if plan.anew:
         return _needs_playbook(plan.change, "restarts all nodes at once", inventory)
-    if starts_together(plan):
-        return _needs_playbook(plan.change, "starts all nodes at once", inventory)
     if any(step.play > 1 for step in plan.steps):
         return _needs_playbook(plan.change, "needs several steps on one host", inventory)
     return ""

@@ -42,7 +42,7 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
     entries = seen["peers"]
     # The host of a member that was removed still has its unit. Where no unit is ever enabled, the
     # list tells the members.
-    is_wanted = seen["active"] or seen["enabled"] or not NODES[api].RETURNS
+    is_wanted = seen["active"] or seen["enabled"] or seen.get("lacks_adapter")
     is_member = seen["node_id"] == node and is_wanted and _has(entries, node)
     former = Former(
         node=node,

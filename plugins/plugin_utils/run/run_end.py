@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from ansible import constants as C
 
 from ...module_utils.basics.errors import with_code
+from ...module_utils.basics.release import RC4
 from ...module_utils.cluster.placement import vanished
 from ...module_utils.cluster.refusals import ASK_STATUS, found
 from ...module_utils.cluster.report import short
@@ -170,8 +171,10 @@ def members_at_end(run: RunState) -> list[str]:
 def sets_counts(run: RunState, is_dry_run: bool) -> bool:
     """Tell whether counts are due. Not before all steps are done: their drains need the room."""
     has_counts = run.plan.slice_instances or run.plan.counts_first or run.plan.counts_last
+    # On 1.0.0-rc4, the autoscaler may raise a count beyond the remaining members after the plan.
+    may_be_too_high = run.plan.change == "remove" and run.plan.generation == RC4
     has_steps_left = run.steps_left or (is_dry_run and run.plan.steps)
-    return bool(has_counts) and not (has_steps_left or run.has_ended)
+    return bool(has_counts or may_be_too_high) and not (has_steps_left or run.has_ended)
 
 
 def scaled_slices(run: RunState) -> list[str]:

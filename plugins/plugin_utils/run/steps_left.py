@@ -23,8 +23,10 @@ TEXT = (
 
 def needs_window(step: Step, change: str) -> bool:
     """Whether the step may do harm. A member that is down helps when it starts at any time."""
-    if change == "full_restart" or step.action == "form":
+    if change == "full_restart" or step.action == "form" or step.all_stopped:
         return False
+    if step.seats and len(step.peers) == step.seats and step.action == "join":
+        return False  # it completes a pair, and until then no dead seat heals
     if change == "start" and step.action == "stop" and step.node not in step.running:
         return False  # it hangs
     return step.action != "join" or (step.new and change != "replace")
@@ -83,30 +85,32 @@ def planned(
     ``which``: the number of the play (a host has one step in each), or ``all`` for every host that
     was reached. Empty as long as there is no plan, as in a syntax check.
     ``anew``: empty, too, unless the plan says the same about forming anew.
-    ``together``: likewise, about nodes that must start at the same time.
+    ``together``: only the hosts whose nodes start at the same time, or only the others.
     """
     run = RunState.of_newest_plan(hostvars)
     if run is None or anew not in (None, run.plan.anew):
         return []
     plan = run.plan
-    if together not in (None, starts_together(plan)):
-        return []
     if which == "all":
         return list(plan.everyone)
+    founders = founding_hosts(plan)
     hosts = [step.host for step in plan.steps if step.play == which]
+    hosts = [host for host in hosts if together in (None, host in founders)]
     is_later_play = bool(hosts) and plan.steps[0].play != which
     if is_later_play and run.steps_left:  # aether_window has ended the changes
         return []
     return hosts
 
 
-def starts_at_once(hostvars: Any) -> int:
+def starts_at_once(hostvars: Any) -> list[int]:
     """See plugins/filter/_starts_at_once.yml."""
     run = RunState.of_newest_plan(hostvars)
-    return len(run.plan.steps) if run and starts_together(run.plan) else 1
+    founders = founding_hosts(run.plan) if run else []
+    return [len(founders), 1] if founders else [1]
 
 
-def starts_together(plan: RegisteredPlan) -> bool:
-    """Tell whether the plan forms a cluster whose nodes do not wait long for each other."""
-    forms = {step.action for step in plan.steps} == {"form"}
-    return forms and not NODES[api_of(plan.generation, plan.api)].FORMS_IN_TURN
+def founding_hosts(plan: RegisteredPlan) -> list[str]:
+    """List the hosts whose nodes form a cluster only when all of them run."""
+    if NODES[api_of(plan.generation, plan.api)].FORMS_IN_TURN:
+        return []
+    return [step.host for step in plan.steps if step.action == "form"]

@@ -99,6 +99,7 @@ class Keeper:
         self._glanced = None
         look = session.look()
         self._looked = now
+        self.host.is_halted = all(v.trouble and v.trouble.kind == "down" for v in look.views)
         if not self.tend(session, look, has_changed):
             if not look.answering:
                 self.host.close()  # the members may come back with another API

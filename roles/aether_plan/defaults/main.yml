@@ -17,7 +17,6 @@ aether_allow_small: false
 aether_allow_large: false
 aether_allow_data_loss: false
 aether_allow_overload: false
-aether_repeated_replacements: false
 aether_release: ''
 aether_since: ''
 aether_recover: false

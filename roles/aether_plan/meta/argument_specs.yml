@@ -85,13 +85,6 @@ argument_specs:
           V(80%), or a number, or a dictionary of these by GROUP:ARTIFACT. With a share, new members
           add capacity. C(add_node), C(remove_node), C(site), C(deploy), C(switchover) and
           C(scale_slices) apply it. By default, the blueprints decide.
-      aether_repeated_replacements:
-        version_added: 0.6.0
-        type: bool
-        default: false
-        description: >-
-          Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the playbook
-          C(rehearse) answers C(second_replacement) with yes for your JAR.
       aether_release:
         type: str
         default: ""

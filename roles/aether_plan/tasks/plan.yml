@@ -48,7 +48,6 @@
     allow_large: "{{ lookup('pragmatica.aether._variable', 'aether_allow_large') }}"
     allow_data_loss: "{{ lookup('pragmatica.aether._variable', 'aether_allow_data_loss') }}"
     allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
-    repeated_replacements: "{{ lookup('pragmatica.aether._variable', 'aether_repeated_replacements') }}"
     slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__scales else omit }}"
     profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   vars:

@@ -88,20 +88,6 @@
     aether__leaving: "{{ hostvars | pragmatica.aether.members([aether_old_host]) }}"
   run_once: true
 
-# A node whose host notes its ids never comes back. The check of a drain refuses what would keep a successor out.
-- name: Check that the cluster can take a successor
-  pragmatica.aether.aether_drain:
-    endpoints: "{{ (aether__remaining + aether__leaving) | map(attribute='endpoint') }}"
-    name: "{{ aether_replace }}"
-    allow: [only_instance, unhealthy]
-  vars: *with_the_old_host
-  check_mode: true
-  changed_when: false
-  run_once: true
-  when:
-    - aether__old.last_id | default('') | length > 0
-    - not aether__host_plan.hands_over  # else the plan does it
-
 - name: Refuse a successor with another cluster secret
   ansible.builtin.assert:
     that: aether__old.secret_digest in ['', aether__secret | hash('sha256')]

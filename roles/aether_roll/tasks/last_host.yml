@@ -10,6 +10,10 @@
     - aether__batch.verifies
     - not hostvars | pragmatica.aether._steps_left(group=aether_group | default('aether_nodes'))
 
+- name: Stop admitting the members that have left
+  pragmatica.aether._aether_admission:
+    phase: at_end
+
 - name: Shut out the hosts that a change has removed
   pragmatica.aether._aether_firewall:
     phase: at_end

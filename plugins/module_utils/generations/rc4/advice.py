@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What helps members of 1.0.0-rc4. No node starts by itself (docs/product-rc4.md 3 to 5)."""
+"""What helps members of 1.0.0-rc4."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from dataclasses import replace
 
 from ...basics.findings import Finding
 from ...basics.release import RC4
-from ...basics.times import utc
 from ...cluster.look import Look
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import flagged, of_nodes
@@ -25,17 +24,16 @@ HALTED = "The cluster has halted: no node runs. It lost its majority, or its pow
 FORMING = "The cluster waits to form, and needs every member for that. Waiting: %s."
 HALTS = "The cluster has no majority, so %s will halt. Then " + ANEW
 REBOOTED = (
-    "The host of %s is up, and its node does not run: the host has rebooted, or the process has"
-    " ended. It only comes back under a fresh id."
+    "The host of %s is up, and its node does not run. It returns by itself within a minute, unless"
+    " a playbook has stopped or drained it."
 )
 SILENT = "%s does not answer. Start its host, or run replace_node if that is lost for good."
-OPEN = "The cluster replaces %s by %s (%s), and takes no other replacement until %s at the latest."
-BLOCKS = (
-    "The cluster's replacement is used up: its record of %s and %s stays open (%s). A member that"
-    " ends cannot come back until the next full restart. Plan that downtime, or a switchover."
+OPEN_SEATS = (
+    "A growth is unfinished: the cluster is to have %d members, and has %d. Until it ends, a member"
+    " that stops cannot return."
 )
 NO_SEAT = "%s is in the inventory, and has no seat in the cluster."
-ENDS = "A drain cannot be undone: the node ends."
+ENDS = "The node ends after its drain."
 STOP_IT = "If it stays so, stop its service, and run site."
 # No play fixes these on any version.
 OF_SETUP = tuple(code for code in REMEDIES if not play_for(code))
@@ -59,10 +57,9 @@ class Advice:
         voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
         new = [node for node in look.ids if voters and node not in voters]
         gone = [node for node in down if node not in new]
-        code = "cannot_replace" if Seats(look).is_used_up() else "down"
         absent = [
-            *of_nodes(code, [node for node in gone if node in hosts_up], REBOOTED),
-            *of_nodes(code, [node for node in gone if node not in hosts_up], SILENT),
+            *of_nodes("down", [node for node in gone if node in hosts_up], REBOOTED),
+            *of_nodes("down", [node for node in gone if node not in hosts_up], SILENT),
         ]
         if look.absent_running:
             outdated = outdated_inventory([name_in(node) for node in look.absent_running])
@@ -77,15 +74,9 @@ class Advice:
 
     def of_changes(self, look: Look) -> list[Finding]:
         seats = Seats(look)
-        record = seats.open
-        found = list(seats.idle())
-        if record and seats.is_used_up():
-            why = record.reason or record.phase
-            found.append(flagged("cannot_replace", BLOCKS % (record.old, record.new, why)))
-        elif record:
-            text = OPEN % (record.old, record.new, record.phase, utc(record.ends))
-            found.append(flagged("replacing", text))
-        return found
+        if seats.wanted > len(seats.voters):
+            return [flagged("open_seats", OPEN_SEATS % (seats.wanted, len(seats.voters)))]
+        return []
 
     def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
         seats = Seats(look)
@@ -98,12 +89,11 @@ class Advice:
 
 
 def _of_absent(look: Look, new: Sequence[str]) -> Finding:
-    """Advise on dead members that the inventory lacks. A cluster replaces only one of them."""
+    """Advise on dead members that the inventory lacks."""
     dead = sorted(map(name_in, look.absent))
-    can_replace = len(dead) == len(new) == 1 and not Seats(look).is_used_up()
-    if len(look.ids) in Node.SIZES and not can_replace:
-        return removal(dead)  # the cluster forms anew, with the hosts of the inventory
-    return replacement(dead, new, needs_old_ids=not can_replace)
+    if len(look.ids) in Node.SIZES and not new:
+        return removal(dead)
+    return replacement(dead, new, needs_old_ids=len(dead) > 1)
 
 
 def _down(look: Look) -> list[str]:
@@ -121,8 +111,6 @@ def _unhealthy(look: Look, new: Collection[str]) -> list[Finding]:
             continue
         if not play_for(code, RC4):
             remedy = ENDS if code == "not_on_duty" else STOP_IT
-        elif Seats(look).is_used_up():
-            code = "cannot_replace"
         if reason.node not in new:
             causes.setdefault(reason.node, replace(reason, code=code, remedy=remedy))
     return list(causes.values())

@@ -25,18 +25,21 @@ from ...api.reading import (
     Entries,
     Fields,
     below,
+    fields,
     read,
     read_list,
 )
 from ...basics.errors import Data
 from ...basics.times import seconds_of, utc
-from ...cluster.model import ACTIVE, DRAINING, ON_DUTY, Processes, Replacement, View
+from ...cluster.model import ACTIVE, DRAINING, ON_DUTY, Processes, View
 from ...cluster.routes import MemberRoutes, RouteTable
 from .applications import Applications
 from .handlers import Handlers
 from .ids import name_of
 from .routes import routes_of_slices
 
+CLUSTER_CONFIG = "/api/v1/cluster/config"
+AUTO_HEAL = "/api/v1/cluster/topology/auto-heal"
 FORMING = "GENESIS_PENDING"
 HEARD = ("Member", "Departing")  # states in a node's membership
 MOST_EVENTS = 10_000
@@ -161,27 +164,17 @@ class Rc4(Applications, Handlers):
         return self.as_leader(client, endpoint, view) if leader == known.own else view
 
     def as_leader(self, client: Client, endpoint: Endpoint, view: View) -> View:
-        known = view.processes or Processes("")
-        records = self._replacements(client, endpoint)
-        return replace(view, processes=replace(known, replacements=records))
-
-    def _replacements(self, client: Client, endpoint: Endpoint) -> tuple[Replacement, ...] | None:
-        """None if the release lacks the request."""
-        path = "/api/v1/nodes/replacements"
-        answer = client.read(endpoint, path, accept=(200, 404))
-        if answer.status == 404:
-            return None
-        found = Fields({"list": answer.document}, "%s answers %s" % (endpoint.url, path))
-        return tuple(
-            Replacement(
-                entry.node("original"),
-                entry.sentence("replacement"),
-                entry.sentence("phase"),
-                entry.sentence("reason"),
-                (entry.number("phaseDeadlineMs") or 0) / 1000,
-            )
-            for entry in found.objects("list")
+        """Add the number of seats. A cluster that has just formed does not show it yet."""
+        answer = client.read(endpoint, CLUSTER_CONFIG, accept=(200, 404, 409, 500, 503), retries=0)
+        if answer.status != 200:
+            return view
+        config = fields(answer, endpoint, CLUSTER_CONFIG)
+        seats = replace(
+            view.processes or Processes(""),
+            wanted=config.whole("coreCount") or 0,
+            floor=config.whole("coreMin") or 0,
         )
+        return replace(view, processes=seats)
 
     def glance(self, client: Client, endpoint: Endpoint) -> str:
         tasks = self.scheduled_tasks(client, endpoint) or {}
@@ -204,12 +197,25 @@ class Rc4(Applications, Handlers):
             hosts[entry.artifact("artifact")] = names
         return replace(answer, of_slices=routes_of_slices(answer.of_slices, hosts, answer.table))
 
-    def reserve(self, old: str, new: str) -> Write:
-        """No request takes it back (docs/product-rc4.md 5)."""
-        return "POST", below("/api/v1/nodes/replace", old), {"replacement": new}
+    def config_version(self, client: Client, endpoint: Endpoint) -> int:
+        return read(client, endpoint, CLUSTER_CONFIG).whole("configVersion") or 0
 
-    def keep_new(self, old: str) -> Write:
-        return "POST", below("/api/v1/nodes/replacements/settle", old), {"outcome": "keep-new"}
+    def resize(self, seats: int, config_version: int) -> Write:
+        body = {"role": "core", "count": seats, "expectedVersion": config_version}
+        return "POST", "/api/v1/cluster/scale", body
+
+    def heals_itself(self, client: Client, endpoint: Endpoint) -> bool:
+        """Tell whether the leader asks its provider for a node when one is missing."""
+        return bool(read(client, endpoint, AUTO_HEAL).get("enabled", FLAG))
+
+    def disable_auto_heal(self) -> Write:
+        return "POST", f"{AUTO_HEAL}/disable", {}
+
+    def is_drainable(self, client: Client, endpoint: Endpoint, node_id: str) -> bool:
+        """The leader knows the state of a new node only after some seconds."""
+        entries = read_list(client, endpoint, "/api/v1/nodes/lifecycle")
+        states = {entry.text("nodeId"): entry.text("state") for entry in entries}
+        return states.get(node_id) == "READY"
 
     def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         known = self._processes(client, endpoint, self._status(client, endpoint))

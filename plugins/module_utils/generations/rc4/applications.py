@@ -29,7 +29,7 @@ LATEST = 2**33  # seconds since 1970 that a date can still show
 
 class Applications(Api):
     # A minimum as high as the count would refuse every drain.
-    FLOOR = Floor(instances=3, minimum=2, holds_counts=False)
+    FLOOR = Floor(instances=3, minimum=2, holds_counts=False, counts_drift=True)
     HAS_NODE_OVERRIDES = False
     HAS_ONE_LOG = HOLDS_SLICES = True
 

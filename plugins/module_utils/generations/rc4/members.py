@@ -17,16 +17,12 @@ from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.routes import Routing
 from ...operations.applications.released import read_documents, rolled_back
+from ...operations.members.comparison import needs_restart
 from ...operations.session import Session
 from . import drain, subscriptions
 from .copy_reading import read_names, watch_of
 from .node_change import NodeChange
 from .planner import plan_members
-
-NO_ROLLING_REBOOT = (
-    "On 1.0.0-rc4 a node does not rejoin after a reboot, so hosts cannot reboot one at a time. Run"
-    " full_restart -e aether_reboot=always, which has a downtime, or a switchover to other hosts."
-)
 
 
 class Members:
@@ -38,14 +34,15 @@ class Members:
     def with_peer_lists(
         self, steps: Sequence[Step], look: Look, hosts: Sequence[Host], replaced: str
     ) -> Iterator[Step]:
-        sockets = {host.id: host.socket for host in hosts}
+        by_name = {host.id: host for host in hosts}
+        founders = {step.node: step.node_id for step in steps}
         for step in steps:
-            listed = [
-                (i, sockets[name]) for i, name in zip(step.ids, step.peers) if name in sockets
-            ]
-            entries = tuple("%s:%s" % entry for entry in listed)
-            # A drain ends the process, so NodeChange sends it after the reservation.
-            yield replace(step, entries=entries, drain=False)
+            peers = [by_name[name] for name in step.peers if name in by_name]
+            is_founder = step.action == "form"
+            entries = [f"{founders[h.id] if is_founder else h.id}:{h.socket}" for h in peers]
+            has_new_files = step.action == "restart" and needs_restart(by_name[step.node], hosts)
+            # A drain ends the process, so it is part of the stop.
+            yield replace(step, entries=tuple(entries), drain=False, has_new_files=has_new_files)
 
     def change(self, params: Options, session: Session) -> Data:
         return NodeChange(params, session).run()
@@ -88,7 +85,7 @@ class Members:
         return all(view.answers and not view.core_nodes for view in look.views)
 
     def refusals(self, want: Want) -> list[Finding]:
-        return [Finding("no_rolling_reboot", NO_ROLLING_REBOOT)] if want.maintenance else []
+        return []
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return []

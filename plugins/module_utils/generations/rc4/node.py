@@ -4,8 +4,7 @@
 
 """A node of 1.0.0-rc4: its files, and why it does not start (docs/product-rc4.md 2, 3 and 7).
 
-The unit, not the play, records an id before its process starts, and refuses a used one. So no boot
-or systemctl restart can bring an id back.
+The launcher in its unit chooses the id and the peers of each process (launch_rules.py).
 """
 
 from __future__ import annotations
@@ -24,24 +23,7 @@ from ...host.config.config_rules import SHORTEST_SECRET, port_findings, secret_f
 from ...host.config.configuration import OWN, Configuration, Tree, configure, values
 from ...host.config.node import Membership, Setup, tls_files
 from ...host.config.startup import Facts
-from ...host.notes.notes import USED_IDS
 from .ids import fresh_number, id_of, name_in
-
-NOTE_ID = rf"""# Runs in the node's folder before it starts. $1: its id.
-set -e
-touch {USED_IDS}
-if grep -qxF -e "$1" {USED_IDS}; then
-    echo "The id $1 was used before. The play site starts this member with a fresh one."
-    exit 1
-fi
-# Each id leaves a folder behind, which no later process reads. The last one stays, for people.
-sed '$d' {USED_IDS} | while read -r id; do
-    if [ -n "$id" ]; then rm -rf "storage/ids/$id" "storage/stream-segments/$id" || true; fi
-done
-mkdir -p "storage/ids/$1/state" "storage/ids/$1/data"
-echo "$1" >> {USED_IDS}
-sync {USED_IDS} .
-"""
 
 NAME, LABEL = "AETHER_CLUSTER_NAME", re.compile(r"[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
 STOP_TIMEOUT = 40  # seconds; the node gives up its own stop after 35
@@ -51,15 +33,21 @@ SET_BY_UNIT = ("AETHER_ROLE", "AETHER_ADVERTISE_HOST", "CORE_MAX")
 INSTEAD = {
     **{name: text for name, text in OWN.items() if name not in ("backup", "storage")},
     "management.security_mode": "aether_api_keys",
+    "cloud": "no such section: the admission adapter is the node's provider",
+    "cluster.genesis_voters": "no such key: the launcher sets it for each start",
 }
+# With the default of 2, a new copy of a partition fetches before its log is open, and is damaged.
+RESHUFFLE = "streaming.reshuffle_concurrency"
+ALL_AT_ONCE = 1024
 CLOSE_API = (
     "This build may have one security mode for both ports. Set aether_app_access to api_key: routes"
     " that a slice declares public still need no key."
 )
-FRESH = "Run site, which starts the member with a fresh id."
+FRESH = "Its launcher starts it again, under a fresh id."
 # Text in the journal of a process that has ended -> what to do. The first match counts.
 CAUSES = {
-    "was used before": FRESH,
+    "was used before": "It has no admission adapter. Run status.",
+    "Unknown cloud provider": "The admission adapter is missing. Run the playbook again.",
     "was refused by the cluster": FRESH,
     "refusing to start: config file": "Correct aether_config.",
     "FATAL: " + NAME: "Correct aether_cluster_name.",
@@ -87,7 +75,7 @@ class Node:
 
     UNIT = "aether_service/templates/node-rc4.service.j2"
     SIZES: Sequence[int] = (3, 5, 7, 9)
-    RETURNS = False
+    RETURNS = True
     HAS_CONFIG = True
     FORMS_IN_TURN = False
     GUARDED_PATH = "/api/v1/cluster/membership"
@@ -100,7 +88,10 @@ class Node:
         """
         access, keys = setup["app_access"], setup.has_keys
         mode = {"public": "none", "jwt": "jwt"}.get(access, "api-key") if keys else "none"
-        own = {**own, "app-http.security_mode": mode}
+        own = {**own, "app-http.security_mode": mode, "cloud.provider": "own-hosts"}
+        own = {**own, "cluster.nodes": max(self.SIZES)}  # so a growth changes no file
+        if RESHUFFLE not in dict(values(setup.wanted)):
+            own = {**own, RESHUFFLE: ALL_AT_ONCE}
         if keys and mode == "none":
             own = {**own, "management.security_mode": "api-key"}
         return configure(own, setup.wanted, access, keys, INSTEAD, is_rc4=True)
@@ -110,16 +101,13 @@ class Node:
         return {NAME: _cluster_name(setup), **kept}
 
     def peers(self, step: Step) -> Sequence[str]:
-        """A replacement is admitted by its role. A node in its own peer list announces none."""
-        own = "%s:" % step.node_id
-        is_replacement = step.action in ("join", "restart")
-        return [e for e in step.entries if not (is_replacement and e.startswith(own))]
+        return step.entries
 
     def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, object]:
         addresses = dict(entry.split(":")[:2] for entry in step.entries)
         return {
             "address": addresses.get(step.node_id or step.node, ""),
-            "seats": str(step.seats or len(addresses)),
+            "most_seats": str(max(self.SIZES)),
             "stop_timeout": str(max(setup["stop_timeout"], STOP_TIMEOUT)),
         }
 
@@ -128,7 +116,7 @@ class Node:
         return ["--port=%d" % ports[0], "--management-port=%d" % ports[1]]
 
     def programs(self) -> Mapping[str, str]:
-        return {"note-id.sh": NOTE_ID}
+        return {}
 
     def can_be_asked(self, setup: Setup) -> bool:
         return False
@@ -184,8 +172,9 @@ class Node:
             replace(
                 step,
                 node_id=node_id,
+                earlier=tuple(names[: names.index(step.node)]),
                 peers=tuple(names),
-                ids=tuple(ids),
+                seats=size,
                 entries=tuple(entries),
                 count=size,
                 identity={"node_id": node_id, "peers": entries},

@@ -2,86 +2,69 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""One step on 1.0.0-rc4: replaces a member, starts a node of a new cluster, or stops one.
+"""One step on 1.0.0-rc4: starts a founder or a joiner, or restarts or stops a member.
 
-A process that has ended never comes back, and a reservation cannot be taken back. So nothing is
-undone here: an error says how the cluster is, and which play helps (docs/product-rc4.md 3 to 5).
+* A member that runs passes the gate, is drained, and only then has its service changed.
+* A joiner's launcher chooses its id. Seats open before it starts, and close after a stop.
+* The step ends when the seats, the slices and the copies of the data are whole again.
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
-from ...basics.causes import explain, in_words
-from ...basics.errors import AetherError, Data, Options, with_code
-from ...basics.findings import Finding
-from ...basics.times import utc
-from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
+from ...basics.errors import AetherError, Data, Options
+from ...basics.waiting import Waited
 from ...cluster.member_step import MemberStep
-from ...cluster.model import Replacement
-from ...cluster.placement import only_on
+from ...cluster.placement import active_counts
 from ...cluster.refusals import found
 from ...operations.applications.slice_jars import provide
 from ...operations.ending import finished_first
 from ...operations.members.arrival import node_result
-from ...operations.members.plan_checks import migrating
 from ...operations.members.start import verify_start
 from ...operations.members.trial import Canary
 from ...operations.session import Session, common_result
-from ...operations.via_leader import write_through
-from .api import rc4
-from .drain import send_drain
-from .refusals import ANEW, never_ends, refusal
-from .replacement_check import Turn, turn_of
-from .seats import DONE, KEPT_BOTH, ROLLED_BACK, Seats
-
-# Seconds. The product tries a new node for 30 s before the next one may come.
-TURN_TIMEOUT = 90.0
-SEAT_TIMEOUT = 120.0  # also for a new cluster
-RECORD_TIMEOUT = 240.0  # after that, until the record ends
-# The leader looks at a record every second. One that stays so long stays for good.
-STAYS_AFTER = 15.0
-ENDED_AFTER = 30.0  # a node that does not answer for so long has ended
-DRAIN_TIMEOUT = 40.0  # the node finishes its requests for up to 30 s
-SLICES_TIMEOUT = 20.0  # for instances that an earlier step has stopped
-
-NEEDS_PLAN = (
-    "A node of Aether 1.0.0-rc4 starts only under a fresh id, which only a playbook gives it."
-    " The playbook site starts %s if it is down, and rolling_restart with --limit restarts it."
-)
+from . import settling
+from .launch_rules import FOUNDERS
+from .member_process import MemberProcess
+from .refusals import refusal
+from .resizing import disable_auto_heal, resize
+from .seats import Seats
+from .stop_check import is_retired_by_scale
 
 
 class NodeChange:
-    """``seats``: of the last look. ``done``: what _aether_service has returned."""
+    """``done``: what _aether_service has returned."""
 
     def __init__(self, params: Options, session: Session):
         self.state = params["state"]
         if session.on_host is None:
             text = "state=%s changes the node's host. Run the task there, without delegate_to."
             raise AetherError("bad_input", text % self.state)
-        self.params, self.session, self.name = params, session, params["name"]
-        self.run_on_host, self.began = session.on_host, time.monotonic()
+        self.params = params
+        self.session = session
+        self.name = params["name"]
         self.step = replace(MemberStep.from_data(params["step"]), node=self.name)
-        self.seats, self.waited = Seats(session.last), Waited()
+        self.process = MemberProcess(session, self.name, self.step.peers if self.step.count else ())
+        self.timeout = max(params["timeout"] or 0.0, settling.SEAT_TIMEOUT)
+        self.waited = Waited()
         self.done: Data = {"changed": False, "changed_files": []}
-        self.warnings: list[str] = []
 
     def run(self) -> Data:
         session, step = self.session, self.step
+        began = time.monotonic()
         if step.lost:
             text = "%s failed or is unreachable. No further host is changed."
             raise AetherError("lost_host", text % ", ".join(step.lost))
-        if self.state == "stopped":
-            text = self.hand_over() if step.successor else self.stop()
-        elif not step.node_id:
-            if self.state != "started" or self.name not in self.observe().seated:
-                raise AetherError("cannot", NEEDS_PLAN % self.name)
-            text = "%s runs as %s." % (self.name, self.seats.seated[self.name])
+        if session.check_mode:
+            text = self.predict()
+        elif self.state == "stopped":
+            text = self.stop()
+        elif step.action == "form":
+            text = self.found_cluster()
         else:
-            text = self.form() if step.action == "form" else self.replace()
+            text = self.start()
         if step.count:
             session.say(step.numbered(text, is_done=not session.check_mode))
         look = session.last if session.last.views else None
@@ -94,311 +77,189 @@ class NodeChange:
             changed_files=self.done["changed_files"],
             diff=self.done.get("diff") or [],  # without files that have secrets
             starts=int("start" in self.done),
-            seconds=round(time.monotonic() - self.began, 1),
-            warnings=self.warnings,
+            seconds=round(time.monotonic() - began, 1),
             **node_result(look, self.name),
         )
 
     def observe(self) -> Seats:
-        self.seats = Seats(self.session.observe())
-        return self.seats
+        return Seats(self.session.observe())
 
-    @property
-    def answers(self) -> bool:
-        """Whether the node has answered under its fresh id at the last look."""
-        return self.seats.ids.get(self.name) == self.step.node_id
+    def service(self, state: str) -> Data:
+        """Return the options of _aether_service. The plan decides the release."""
+        release = {"release": self.step.release} if self.step.release else {}
+        return {**self.params["service"], **release, "state": state}
 
-    def refused(self, refusals: Sequence[Finding]) -> AetherError:
-        text = "%s and the nodes after it are not changed. %s" % (self.name, explain(refusals))
-        data = [finding.as_data() for finding in refusals]
-        result = common_result(self.session, self.session.last)
-        return AetherError("refused", text, refusals=data, result=result)
+    def predict(self) -> str:
+        """Only the first step can be compared with the cluster, as none has happened."""
+        step = self.step
+        is_start = self.state == "started"
+        if step.only_resizes or (is_start and self.name in self.observe().seated):
+            return f"{self.name} runs."
+        if step.number == 1 and step.action != "form" and not is_start:
+            self.process.wait_until_it_may_stop()
+        state = "stopped" if self.state == "stopped" else "restarted"
+        self.done = self.process.change_service(self.service(state))
+        return f"{self.name} would be {self.state}."
 
-    @finished_first()  # the host would go on, and nobody would know how long
-    def on_host(self, state: str) -> None:
-        """Run _aether_service on the node's host."""
-        session, release = self.session, self.step.release
-        arguments: dict[str, Any] = {"node_id": self.name, **self.params["service"], "state": state}
-        if release:  # the plan decides it, not the inventory
-            arguments["release"] = release
-        if session.history and not session.check_mode:
-            session.history.stops(self.name)
-        done = self.run_on_host("_aether_service", arguments)
-        if done.get("failed") or done.get("unreachable"):
-            text = "%s: %s" % (self.name, str(done.get("msg", "the host does not answer")).strip())
-            raise AetherError("not_changed", text, node=self.name)
-        self.done = done
+    # --- stop
+
+    def stop(self) -> str:
+        session, step = self.session, self.step
+        seats = self.observe()
+        if not step.count and not seats.look.answering:
+            raise self.process.refused(found(no_cluster=True))
+        was_seated = self.name in seats.seated
+        slices = list(active_counts(seats.look))
+        shrinks = step.action == "stop" and 0 < step.seats < len(seats.voters)
+        if shrinks:
+            self.stop_and_shrink()
+        else:
+            self.done = self.process.end_and(self.service("stopped"))
+        if was_seated and step.action != "restart":  # after a reboot, its launcher waits for that
+            settling.wait_until_dead(session, self.name)
+        # Otherwise a successor follows, and the copies may need it.
+        if was_seated and step.action == "stop" and step.seats:
+            settling.wait_for_slices(session, slices)
+            settling.wait_for_whole_copies(session)
+        return f"{self.name} is stopped."
+
+    def stop_and_shrink(self) -> None:
+        """Take away the seat of this member, and that of the one that has stopped before it."""
+        session, size = self.session, self.step.seats
+        self.process.wait_until_it_may_stop()
+        with finished_first():  # between the stop and the scale, the cluster has no reserve
+            self.process.disarm("held")
+            if is_retired_by_scale(Seats(session.last), self.name, size):
+                resize(session, size)
+                self.waited = settling.wait_for_seats(session, (), size)
+            else:
+                self.process.drain()
+            self.done = self.process.change_service(self.service("stopped"))
+            resize(session, size)
+        self.waited = settling.wait_for_seats(session, self.step.peers, size)
+
+    # --- a new cluster
+
+    def found_cluster(self) -> str:
+        """Start a founder. The last one waits for all: only then does the cluster form."""
+        session, step = self.session, self.step
+        founders = {entry.partition(":")[0] for entry in step.entries}
+        former = ", ".join(sorted(set(self.observe().ids.values()) - founders))
+        if former:
+            why = f"{former} still runs, and must not meet the new cluster"
+            raise self.process.refused([refusal("outdated_plan", why)])
+        if Seats(session.last).ids.get(self.name) != step.node_id:
+            identity = {"node_id": step.node_id, "peers": list(step.entries)}
+            self.done = self.process.change_service(
+                {**self.service("restarted"), "identity": identity}
+            )
+            self.verify_or_stop()
+        if len(step.earlier) + 1 < max(len(step.peers), FOUNDERS):
+            return f"{self.name} runs as {step.node_id}, and waits for the others."
+        try:
+            self.waited = settling.wait_for_seats(session, step.peers, len(founders), self.timeout)
+        except AetherError as error:
+            text = f"{error.message} Is the network between them open? Then run the playbook again."
+            raise AetherError("not_formed", text, node=self.name) from error
+        disable_auto_heal(session)
+        return f"The cluster has formed with {', '.join(sorted(founders))}."
+
+    def verify_or_stop(self) -> None:
+        """A founder that has failed does not stay: the cluster would form with an open API."""
+        try:
+            self.verify()
+        except AetherError as error:
+            self.process.change_service({"state": "stopped"})
+            error.message += f" {self.name} is stopped."
+            raise
 
     def verify(self) -> None:
-        wanted = {**self.step.wanted, "peers": self.step.entries}
-        wanted.update({"release": self.step.release} if self.step.release else {})
+        """Raise AetherError unless the node has started with the files that it was given."""
+        wanted = {**self.step.wanted, "release": self.step.release}
         start = self.done.get("start")
         if start is None:
             return
         if not wanted.get("keys"):
             # Also a rollback: the previous files must start, and status names an open API.
             verify_start(self.session, self.name, {**start, "keys": False}, wanted)
-        elif not verify_start(self.session, self.name, start, wanted, self.seat_timeout):
+        elif not verify_start(self.session, self.name, start, wanted, self.timeout):
             text = "%s does not answer, so it is unknown whether it demands an API key."
             raise AetherError("not_present", text % self.name, node=self.name)
 
-    # --- stop
+    # --- join or restart
 
-    def stop(self) -> str:
-        look = self.observe().look
-        if not self.step.count and not look.answering:
-            raise self.refused(found(no_cluster=True))
-        if self.seats.ids.get(self.name) in self.voters_of_any() and not look.survives({self.name}):
-            raise self.refused(found(no_margin=True))
-        self.on_host("stopped")
-        text = "%s %s stopped. Only the playbook site starts it again, under a fresh id."
-        return text % (self.name, "would be" if self.session.check_mode else "is")
-
-    def hand_over(self) -> str:
-        """Reserve the member's seat for its successor on another host, then drain and stop it."""
-        session, successor = self.session, self.step.successor
-        if self.name not in self.observe().seated:
-            return self.stop()
-        old = self.wait_for_turn(successor)
-        with finished_first():
-            self.reserve(old, successor)
-            self.drain(old)
-            self.on_host("stopped")
-        if session.check_mode:
-            return f"{self.name} would be stopped."
-
-        def is_vacant() -> Polled:
-            return old in self.observe().dead, f"The leader has to notice the end of {old}."
-
-        session.wait(is_vacant, TURN_TIMEOUT, longest_pause=SOON)
-        return f"{old} is stopped. Its seat is reserved for {successor}."
-
-    def voters_of_any(self) -> set[str]:
-        known = (view.processes for view in self.seats.look.answering)
-        return {voter for processes in known if processes for voter in processes.voters}
-
-    # --- a new cluster
-
-    def form(self) -> str:
-        """The last step waits for all: the cluster forms only when every node runs."""
+    def start(self) -> str:
         session, step = self.session, self.step
-        if session.check_mode:
-            self.on_host("restarted")
-            return "%s would start as %s." % (self.name, step.node_id)
-        former = sorted(set(self.observe().ids.values()) - set(step.ids))
-        if former:
-            why = "%s still runs, and must not meet the new cluster" % ", ".join(former)
-            raise self.refused([refusal("outdated_plan", why)])
-        if not self.answers:
-            self.start_founder()
-        if step.node != step.peers[-1]:
-            return "%s runs as %s, and waits for the others." % (self.name, step.node_id)
-        self.waited = session.wait(self.has_formed, self.seat_timeout, longest_pause=FIRST_PAUSE)
-        if not self.waited.met:
-            text = "After %.0f s: %s Is the network between them open? Then run the playbook again."
-            text %= (self.waited.seconds, self.waited.last)
-            raise AetherError("not_formed", text, node=self.name)
-        return self.waited.last
-
-    def start_founder(self) -> None:
-        """A node with an open API does not stay: the cluster would form with it."""
-        self.on_host("restarted")
+        seats = self.observe()
+        slices = step.ran or list(active_counts(seats.look))
+        if self.state == "started" and self.name in seats.seated and not step.seats:
+            return f"{self.name} runs as {seats.seated[self.name]}."
+        if not (step.count or seats.voters):
+            raise self.process.refused(found(no_majority=seats.look.why_not("majority")))
+        self.provide_jars(seats)
+        if step.action == "join" and step.seats:
+            resize(session, step.seats)
         try:
-            self.verify()
+            self.launch()
+            if step.awaits_partner:
+                return f"{self.name} runs, and gets its seat together with the next node."
+            self.wait_for_seat()
+            self.try_out()
         except AetherError as error:
-            if "api_open" in error.data.get("codes", ()):
-                self.on_host("stopped")
-                error.message += " %s is stopped." % self.name
+            if error.kind != "refused":
+                error.message += self.roll_back()
             raise
+        if not step.all_stopped:  # else the state is not restored yet
+            settling.wait_for_slices(session, slices)
+            if not Seats(session.last).vacant:  # else a later step brings the missing copies
+                settling.wait_for_whole_copies(session)
+        return f"{self.name} is a member as {Seats(session.last).ids.get(self.name)}."
 
-    def has_formed(self) -> Polled:
-        seats, ids = self.observe(), set(self.step.ids)
-        missing = sorted(ids - set(seats.seated.values()))
-        if missing or set(seats.voters) != ids or seats.leaders.stage != "STABLE":
-            return False, "The cluster has not formed with %s." % ", ".join(missing or sorted(ids))
-        return True, "The cluster has formed with %s." % ", ".join(seats.voters)
+    def launch(self) -> None:
+        """A process that its launcher has started by itself is left alone, unless it restarts."""
+        if self.state == "started" and self.process.answers:
+            return
+        self.done = self.process.end_and(self.service("restarted"))
+        self.verify()
 
-    @property
-    def seat_timeout(self) -> float:
-        return self.params["timeout"] or SEAT_TIMEOUT
+    def wait_for_seat(self) -> None:
+        step = self.step
+        names = step.peers if step.action == "join" and step.count else [self.name]
+        count = step.seats if step.action == "join" else 0
+        self.waited = settling.wait_for_seats(self.session, names, count, self.timeout)
 
-    # --- replace one
-
-    def replace(self) -> str:
-        session, step = self.session, self.step
-        if session.check_mode and step.number > 1:  # the earlier steps did not happen
-            self.on_host("restarted")
-        elif self.observe().ids.get(self.name) != step.node_id and not step.has_started:
-            self.provide_jars()
-            old = self.wait_for_turn(step.node_id)
-            self.swap(old)
-        if session.check_mode:
-            return "%s would start as %s." % (self.name, step.node_id)
-        try:
-            self.verify()
-            text = self.wait_for_seat()
-        except AetherError as error:
-            error.message += " " + self.what_helps()
-            raise
-        self.check_record()
-        self.warn_if_idle()
-        seconds = self.params["trial_seconds"] or step.trial
-        if seconds and step.action == "restart":
-            self.try_out(seconds)
-        return text
-
-    @finished_first()
-    def swap(self, old: str) -> None:
-        """Successor and member have the same ports, so one ends before the other starts."""
-        self.reserve(old, self.step.node_id)
-        if old and self.seats.ids.get(self.name) == old:
-            self.drain(old)
-        try:
-            self.on_host("restarted")
-        except AetherError as error:
-            text = "%s. %s stays reserved for ten minutes. The same playbook resumes with it."
-            error.message = text % (error.message.rstrip("."), self.step.node_id)
-            raise
-
-    def drain(self, old: str) -> None:
-        """Let the process finish its requests, which a stop does not. Best effort."""
-        session = self.session
-
-        def has_ended() -> Polled:
-            return self.name not in self.observe().ids, "%s finishes its requests." % old
-
-        try:
-            send_drain(session, self.name, old)
-        except AetherError as error:
-            session.say("%s stops without a drain. %s" % (old, error.message))
-        else:
-            session.wait(
-                has_ended, 0.0 if session.check_mode else DRAIN_TIMEOUT, longest_pause=SOON
-            )
-        # Time has passed since the quorum check.
-        if self.name in self.observe().ids and not self.seats.look.survives({self.name}):
-            raise self.refused(found(no_margin=True))
-
-    def provide_jars(self) -> None:
-        at_stake = [self.name] if self.name in self.seats.seated else []
-        refusals = provide(self.session, self.seats.look, at_stake)
+    def provide_jars(self, seats: Seats) -> None:
+        at_stake = [self.name] if self.name in seats.seated else []
+        refusals = provide(self.session, seats.look, at_stake)
         if refusals and at_stake:
-            raise self.refused(refusals)
+            raise self.process.refused(refusals)
         for finding in refusals:
             self.session.say(finding.sentence)
 
-    def wait_for_turn(self, new: str) -> str:
-        """The voter to replace. The reservation and the stop follow the last look at once."""
-        session, turn, stays, settled = self.session, Turn(), Lasting(), False
-
-        def poll() -> Polled:
-            nonlocal turn, settled
-            seats = self.observe()
-            turn = turn_of(seats, self.name, new, time.time())
-            other = turn.other
-            if other and seats.can_settle(other) and not settled:
-                settled = True
-                self.settle(other)
-            elif stays.has_lasted(other and seats.may_never_end(other), STAYS_AFTER) and other:
-                turn = Turn(refusals=(never_ends(other),), is_final=True)
-            if turn.old and self.name in seats.seated:  # a member that is down may always start
-                turn = turn._replace(refusals=tuple(migrating(session)))
-                last = only_on(seats.look, self.name)
-                if last and time.monotonic() - self.began < SLICES_TIMEOUT:
-                    text = "%s runs the only instance of %s: another one must start first."
-                    return False, text % (self.name, ", ".join(last))
-            return turn.is_final or not turn.refusals, in_words(turn.refusals)
-
-        session.wait(poll, 0.0 if session.check_mode else TURN_TIMEOUT)
-        if turn.refusals and not (turn.other and session.check_mode):
-            raise self.refused(turn.refusals)
-        return turn.old
-
-    def settle(self, record: Replacement) -> None:
-        why = "%s has died in the seat of %s" % (record.new, record.old)
-
-        def has_moved() -> bool:
-            return bool(self.observe().voters) and self.seats.open != record
-
-        write_through(self.session, rc4.keep_new(record.old), why, has_moved)
-
-    def reserve(self, old: str, new: str) -> None:
-        if not old or self.seats.record_of(new):  # in check mode, the turn may not have come
-            return
-
-        def is_reserved() -> bool:
-            return self.observe().record_of(new) is not None
-
-        try:
-            why = "%s is to take the seat of %s" % (new, old)
-            write_through(self.session, rc4.reserve(old, new), why, is_reserved, believe=False)
-        except AetherError as error:
-            raise self.refused([refusal("cannot_replace", error.message.rstrip("."))]) from error
-
-    def wait_for_seat(self) -> str:
-        """Until the record has ended, or is known not to. Raises AetherError without a seat."""
-        new, silent, seatless, stays = self.step.node_id, Lasting(), Lasting(), Lasting()
-
-        def poll() -> Polled:
-            seats = self.observe()
-            record, is_seated = seats.record_of(new), seats.seated.get(self.name) == new
-            phase = record.phase if record else ""
-            if silent.has_lasted(not self.answers, ENDED_AFTER):
-                return True, "%s does not answer." % new
-            is_over = [
-                seatless.has_lasted(not is_seated, self.seat_timeout),
-                stays.has_lasted(record and seats.may_never_end(record), STAYS_AFTER) and is_seated,
-                phase in (DONE, KEPT_BOTH) and is_seated,
-                phase == ROLLED_BACK,
-            ]
-            text = "%s %s" % (
-                new,
-                "has its seat" if is_seated else "is not healthy, or has no seat",
-            )
-            return any(is_over), "%s (%s)." % (text, phase or "no leader answers")
-
-        self.waited = self.session.wait(poll, self.seat_timeout + RECORD_TIMEOUT)
-        if self.seats.seated.get(self.name) != new:
-            text = "After %.0f s: %s" % (self.waited.seconds, self.waited.last)
-            raise AetherError("not_present", text, node=self.name)
-        return "%s is a member as %s." % (self.name, new)
-
-    def what_helps(self) -> str:
-        record = self.observe().record_of(self.step.node_id)
-        if not self.seats.look.holds("majority"):
-            return "The cluster has no majority now. Run site."
-        is_waiting = record and record.phase not in (DONE, ROLLED_BACK)
-        when = " from %s on, at the latest" % utc(record.ends) if record and is_waiting else ""
-        text = "The cluster runs without %s. Fix the cause, and run site to bring it back%s. %s"
-        return text % (self.name, when, ANEW)
-
-    def check_record(self) -> None:
-        """A record that stays open harms no member, but keeps the next one from being replaced."""
-        record, step = self.seats.record_of(self.step.node_id), self.step
-        if not record or record.phase == DONE:
-            return
-        finding = never_ends(record)
-        if step.number >= step.count:
-            text = "%s is a member again. If another one ends, it cannot come back alone. %s"
-            self.warnings.append(with_code(text % (self.name, finding.sentence), finding.code))
-            return
-        text = "%s is a member again, and the members after it are not changed. %s"
-        result = common_result(self.session, self.session.last, changed=True)
-        raise AetherError(finding.code, text % (self.name, finding.sentence), result=result)
-
-    def warn_if_idle(self) -> None:
-        """The next step refuses to stop its member then."""
-
-        def poll() -> Polled:
-            return not self.observe().idle(), "%s runs no slice yet." % self.name
-
-        self.session.wait(poll, SLICES_TIMEOUT)
-        self.warnings += [with_code(f.sentence, f.code) for f in self.seats.idle()]
-
-    def try_out(self, seconds: float) -> None:
-        try:
+    def try_out(self) -> None:
+        seconds = self.params["trial_seconds"] or self.step.trial
+        if seconds and self.step.action == "restart":
             Canary(self.params, self.session).watch(seconds)
+
+    def roll_back(self) -> str:
+        """Undo a start that has failed. Returns further sentences for the error."""
+        try:
+            seats = self.observe()
+            if seats.wanted > len(seats.voters):
+                return self.close_seats(len(seats.voters))
+            if self.step.action == "restart" and self.step.has_new_files and "start" in self.done:
+                return self.restore_files()
         except AetherError as error:
-            text = " %s keeps its configuration. Correct the inventory, and run the playbook again."
-            error.message += text % self.name
-            raise
+            return f" The rollback has failed, too: {error.message}"
+        return " Its launcher tries again. Fix the cause, and run the playbook again."
+
+    def close_seats(self, count: int) -> str:
+        """While seats are open, no dead seat heals."""
+        self.process.change_service({"state": "stopped", "enabled": False})
+        resize(self.session, count)
+        return f" {self.name} is stopped, and the cluster keeps its {count} members."
+
+    def restore_files(self) -> str:
+        self.process.end_and({"former": True, "state": "restarted"})
+        settling.wait_for_seats(self.session, [self.name], timeout=self.timeout)
+        return f" {self.name} is a member again, with its previous files."

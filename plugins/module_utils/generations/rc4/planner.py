@@ -2,17 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans every change of members on 1.0.0-rc4: it replaces them one by one, or forms anew.
+"""Plans every change of members on 1.0.0-rc4: while the cluster runs, or by forming it anew.
 
 A pure function of one look. Every run plans again, so an interrupted change goes on.
-
-The play site never stops a cluster that has its majority, so it can run every minute. A unit lists
-the members as they were at its start: the process that started last tells who they are now.
+The playbook site never stops a cluster that has its majority, so it can run every minute.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ...basics.findings import Finding
@@ -31,69 +29,58 @@ from ...cluster.refusals import (
     wrong_nodes,
 )
 from ...cluster.situation import Situation
-from .ids import fresh_number, id_of, name_in, number_of
+from .ids import fresh_number, id_of, name_in
+from .launch_rules import FOUNDERS
+from .live_change import LiveChange, growth_steps, reserve_notes
 from .node import Node
-from .refusals import NO_REQUEST, never_ends, refusal, replacing
-from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
+from .refusals import refusal
+from .seats import Seats
 
-UNPROVEN = (
-    "Support of Aether 1.0.0-rc4 is a preview: few playbooks have run on real nodes of it."
-    " The playbook rehearse tries it with your JAR, and touches no member."
-)
-USES_UP = (
-    "The cluster probably takes only one replacement, which goes to %s. Any other member that is"
-    " down, now or later, then needs full_restart, with a downtime, or a switchover."
-)
 NO_HOST = (
-    "The cluster cannot replace a member: the inventory has %d hosts for its %d seats. Add a host"
-    " for %s, and run the playbook again."
+    "The inventory has %d hosts for the cluster's %d seats. Add a host for %s, and run the playbook"
+    " again."
 )
-LOST = "What entities and streams hold is lost."
-DOWNTIME = "There is a downtime: every node stops, and with them every slice. " + LOST
+DOWNTIME = "There is a downtime: every node stops, and with them every slice."
 # Verbs that also form a cluster of which no node runs.
 FORMING = ("start", "upgrade", "add", "remove", "full_restart")
 
 
 def plan_members(look: Look, want: Want) -> Plan:
     """The steps from the processes that run now to what the operator asked for."""
-    planner = Planner(look, want)
     try:
-        plan = planner.plan()
+        return Planner(look, want).plan()
     except Refused as refused:
         return Plan(want.change, refusals=refused.args)
-    is_first = plan.steps and not want.last_ids
-    return replace(plan, notes=(*plan.notes, UNPROVEN)) if is_first else plan
 
 
 def forming_steps(names: Sequence[str], number: int) -> list[Step]:
-    """The nodes start in any order, and the cluster forms with the last one."""
-    ids = tuple(id_of(name, number) for name in names)
-    return [
+    """Three members found the cluster, in any order. The others join, so it can shrink again."""
+    founders = tuple(names[:FOUNDERS])
+    steps = [
         Step(
             name,
             "form",
-            tuple(names),
-            "%s starts as %s: the cluster forms." % (name, ids[place]),
-            earlier=tuple(names[:place]),
-            all_stopped=True,
-            node_id=ids[place],
-            ids=ids,
-            seats=len(ids),
+            founders,
+            f"{name} starts as {id_of(name, number)}: the cluster forms.",
+            earlier=founders[:place],
+            node_id=id_of(name, number),
+            seats=FOUNDERS,
         )
-        for place, name in enumerate(names)
+        for place, name in enumerate(founders)
     ]
+    steps += growth_steps(names[FOUNDERS:], founders, FOUNDERS)
+    return [replace(step, all_stopped=True) for step in steps]
 
 
 class Planner:
-    """Its methods raise Refused. ``number``: that of all fresh ids of this plan."""
+    """Its methods raise Refused. ``number``: that in the ids of founders."""
 
     def __init__(self, look: Look, want: Want):
         self.look, self.want = look, want
         self.cluster, self.seats = Situation(look, want), Seats(look)
         self.staying, self.is_unfinished = self.cluster.staying, want.phase in UNFINISHED
         self.has_majority = look.holds("majority") and bool(want.crosses or self.seats.voters)
-        reserved = [record.new for record in self.seats.records]
-        used = [*want.last_ids, *want.listed_ids, *self.seats.ids_in_views(), *reserved]
+        used = [*want.last_ids, *want.listed_ids, *self.seats.ids_in_views()]
         self.number = fresh_number(used, look.ids)
 
     def plan(self) -> Plan:
@@ -101,7 +88,7 @@ class Planner:
         self.refuse_options()
         if self.has_majority and not self.changes_all():
             self.refuse_wrong_nodes()
-            return self.one_by_one()
+            return self.while_running()
         if self.look.absent_running:  # their majority is only unconfirmed
             self.refuse_wrong_nodes()
         if not (self.has_majority or want.recover or self.is_unfinished or want.crosses):
@@ -113,11 +100,10 @@ class Planner:
         return self.anew()
 
     def changes_all(self) -> bool:
-        """Whether the wish needs a new cluster: releases do not mix, and seats are never added."""
-        want, voters = self.want, self.seats.voters
-        if want.change in ("add", "remove"):
-            leaves = any(self.seats.name(voter) in want.remove for voter in voters)
-            return leaves or len(voters) != len(self.staying) or self.is_unfinished
+        """Whether the change needs a new cluster, because Aether's versions do not mix."""
+        want = self.want
+        if want.change in ("add", "remove"):  # release 0.15.0 made them by a full restart
+            return self.is_unfinished
         if want.change == "upgrade":
             return bool(want.outdated) or want.crosses or self.is_unfinished
         return want.change == "full_restart"
@@ -189,8 +175,8 @@ class Planner:
         """Name the hosts, and the members that only the peer lists on them still have."""
         names = with_removed(self.staying, self.want)
         wrong = refusal("member_count", len(self.staying), names)
-        listed = {name_in(node_id) for node_id in self.want.listed_ids}
-        if lacking := ", ".join(sorted(listed.difference(self.look.ids))):
+        listed = {self.seats.name(node_id) for node_id in self.want.listed_ids}
+        if lacking := ", ".join(sorted(set(map(name_in, listed.difference(self.look.ids))))):
             return replace(wrong, problem=f"{wrong.problem} The inventory lacks {lacking}.")
         return wrong
 
@@ -200,45 +186,40 @@ class Planner:
         elif self.is_unfinished:
             first = DOWNTIME, "The saved state of the interrupted run is used."
         else:
-            down = "The cluster is down: it has halted, or its hosts have lost their power. " + LOST
+            down = "The cluster is down: it has halted, or its hosts have lost their power."
             first = (
                 down,
                 "The state comes from the keepers on the hosts, as they have saved it last.",
             )
-        ids = ", ".join(step.node_id for step in steps)
+        names = ", ".join(step.node for step in steps)
         return (
             *first,
-            "Then %s start as a new cluster, and the state is restored." % ids,
+            "Then %s start as a new cluster, and the state is restored." % names,
             "If this run ends early, run the same command again, on any controller.",
             *([AVOID_DOWNTIME] if save else []),
         )
 
-    # --- replace one after the other
+    # --- change the running cluster
 
-    def one_by_one(self) -> Plan:
-        """Members without a seat first: a new node takes any vacant one (docs/product-rc4.md 4)."""
+    def while_running(self) -> Plan:
         want, seats, cluster = self.want, self.seats, self.cluster
-        self.refuse_other_size()
         seatless = [n for n in self.staying if n not in seats.seated or self.is_to_fence(n)]
-        present = [name for name in seatless if name not in cluster.left_out]
-        ended = [name for name in present if not (self.is_to_fence(name) or name in want.hung)]
+        joiners = [name for name in seatless if name not in cluster.left_out]
+        self.refuse_other_size(seatless)
+        ended = [name for name in joiners if not (self.is_to_fence(name) or name in want.hung)]
         refuse([finding for name in ended for finding in seats.still_running(name)])
-        seat_of = {seats.name(voter): voter for voter in seats.voters}
-        present.sort(key=lambda name: seat_of.get(name, ""), reverse=True)
+        # Members first: the dead seats are theirs.
+        voting = {seats.name(voter) for voter in seats.voters}
+        joiners.sort(key=lambda name: name not in voting)
         chosen = (want.only or self.staying) if want.change == "restart" else ()
-        restarts = [n for n in chosen if n not in (*seatless, *cluster.restarted)]
-        restarts.sort(key=lambda name: name == self.look.leader)
-        steps, notes = self.replacements(present, restarts), []
-        if steps and not want.repeated_replacements:
-            if restarts and len(steps) > 1:
-                refuse([refusal("one_replacement", len(steps))])
-            notes.append(USES_UP % steps[0].node)
-        steps += [
-            Step(name, "stop", self.staying, "%s has left: its service is disabled." % name)
-            for name in want.remove
-            if name not in (*want.disabled, *want.gone)
-        ]
+        restarts = [name for name in chosen if name not in (*seatless, *cluster.restarted)]
+        if want.change in ("start", "restart"):
+            restarts += [name for name in want.damaged if name not in (*restarts, *seatless)]
+        steps = LiveChange(seats, want, joiners, restarts).steps()
+        if steps and want.without_adapter:
+            refuse([refusal("no_adapter", ", ".join(want.without_adapter))])
         refuse(wrong_hosts(cluster, steps))
+        notes = reserve_notes(steps)
         if cluster.restarted:
             notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
         if cluster.left_out:
@@ -249,63 +230,22 @@ class Planner:
     def is_to_fence(self, name: str) -> bool:
         return self.want.to_fence and name == self.want.replace
 
-    def refuse_other_size(self) -> None:
-        names = [self.seats.name(voter) for voter in self.seats.voters]
-        if len(self.staying) > len(names):
-            refuse(grow=[name for name in self.staying if name not in names])
-        if len(self.staying) < len(names):
-            lacking = ", ".join(sorted({*map(name_in, self.seats.voters)}.difference(self.staying)))
-            sentence = NO_HOST % (len(self.staying), len(names), lacking)
-            refuse([Finding("cannot_replace", sentence)])
-
-    def replacements(self, seatless: list[str], restarts: list[str]) -> list[Step]:
-        names = [*seatless, *restarts]
-        if not names:
-            return []
-        reserved = self.going_on(names)
-        names.sort(key=lambda name: name not in reserved)
-        live, steps = dict(self.seats.seated), []
-        for name in names:
-            node_id = live[name] = reserved.get(name) or id_of(name, self.number)
-            peers = tuple(peer for peer in self.staying if peer in live)
-            runs = self.seats.ids.get(name) not in (None, node_id)
-            steps.append(
-                Step(
-                    name,
-                    "restart" if runs else "join",
-                    peers,
-                    self.reason(name, node_id, name in restarts),
-                    node_id=node_id,
-                    ids=tuple(live[peer] for peer in peers),
-                    has_started=self.seats.ids.get(name) == node_id,
-                    seats=len(self.seats.voters),
-                )
-            )
-        return steps
-
-    def going_on(self, names: Sequence[str]) -> Mapping[str, str]:
-        """The member that an open record waits for -> its id. No request names another one."""
-        seats, record = self.seats, self.seats.open
-        if seats.leaders.replacements is None:
-            refuse([refusal("cannot_replace", NO_REQUEST)])
-        if record and record.phase == KEPT_BOTH and not seats.can_settle(record):
-            refuse([never_ends(record)])
-        if record and self.want.to_fence and seats.is_used_up():
-            refuse([never_ends(record)])
-        if not record or record.phase not in WAITS_FOR_NODE or record.new in seats.voters:
-            return {}  # the step waits until it has ended
-        name = seats.name(record.new)
-        noted = [number_of(i) for i in self.want.last_ids if seats.name(i) == name]
-        is_spent = record.new in seats.ids_in_views() or max(noted, default=-1) >= number_of(
-            record.new
-        )
-        can_start = not is_spent and seats.dead[:1] in ([], [record.old])
-        if name not in names or not (can_start or seats.ids.get(name) == record.new):
-            refuse([replacing(record)])
-        return {name: record.new}
-
-    def reason(self, name: str, node_id: str, restarts: bool) -> str:
-        if not restarts:
-            return "%s starts as %s, and takes the seat of a dead process." % (name, node_id)
-        last = " last, because it leads" if name == self.look.leader else ""
-        return "%s is replaced by %s%s." % (self.seats.seated[name], node_id, last)
+    def refuse_other_size(self, seatless: Sequence[str]) -> None:
+        """Only add_node begins a growth. Once the members admit a host, each playbook goes on."""
+        want, seats, size = self.want, self.seats, len(self.staying)
+        if size == len(seats.voters):
+            return
+        names = {seats.name(voter) for voter in seats.voters}
+        if size > len(seats.voters):
+            new = [name for name in seatless if name not in names]
+            if want.change not in ("add", "start", "restart") or self.cluster.left_out:
+                refuse(grow=new)
+            if want.change != "add" and not set(new) <= set(want.admitted):
+                refuse(grow=new)
+        elif want.change != "remove":
+            lacking = ", ".join(sorted({*map(name_in, seats.voters)}.difference(self.staying)))
+            refuse([Finding("cannot_replace", NO_HOST % (size, len(seats.voters), lacking))])
+        if size not in Node.SIZES:
+            refuse([self.wrong_count()])
+        if size < seats.leaders.floor and not want.without_adapter:
+            refuse([refusal("below_floor", seats.leaders.floor)])

@@ -31,9 +31,8 @@ from ...operations.rehearsal.shared_rows import (
     restart,
 )
 from .api import FORMING, rc4
-from .ids import fresh_number, id_of
 from .node import Node
-from .seats import DONE, Seats
+from .seats import Seats
 
 # Seconds
 FORMS_WITHIN = 20.0
@@ -154,35 +153,6 @@ def replace_follower(cluster: ScratchCluster) -> str:
     return restart(cluster, cluster.follower())
 
 
-def is_address_reusable(cluster: ScratchCluster) -> str:
-    seats = _seats(cluster)
-    expect(seats.records, "No replacement has begun.")
-    record = seats.records[-1]
-    if record.new in seats.voters:
-        return "Yes: %s votes at the address of %s." % (record.new, record.old)
-    expect(record.new in seats.ids.values(), "%s does not answer." % record.new)
-    return "Probably not: %s runs without a seat (%s)." % (record.new, record.phase)
-
-
-def does_founder_retire(cluster: ScratchCluster) -> str:
-    cluster.session.wait(lambda: (not _seats(cluster).open, "The record is open."), ENDS_WITHIN)
-    record = _seats(cluster).records[-1]
-    if record.phase == DONE:
-        return "Yes: the record of %s is %s." % (record.old, DONE)
-    text = "No: %g s after the step, the record of %s is %s. %s"
-    return (text % (ENDS_WITHIN, record.old, record.phase, record.reason)).strip()
-
-
-def replaces_again(cluster: ScratchCluster) -> str:
-    """The leader: it is a founder, too, and each rolling restart ends with it."""
-    try:
-        how = restart(cluster, _seats(cluster).look.leader or "")
-    except AetherError as error:
-        text = "No: site, replace_node and rolling_restart get one between full restarts. %s"
-        return text % error.message
-    return "Yes: you may set aether_repeated_replacements. " + how
-
-
 # --- the second cluster
 
 
@@ -217,19 +187,6 @@ def refuse_returning_id(cluster: ScratchCluster) -> str:
         return _ends(cluster, name, 78)
     finally:
         cluster.stop(name, patience=0.0)
-
-
-def remembers_dead(cluster: ScratchCluster) -> str:
-    session, name = cluster.session, _seatless(cluster)
-    old, new = cluster.id_of(name), id_of(name, fresh_number(cluster.ids, cluster.nodes))
-    session.say("Waiting %g s, until %s has long been dead." % (LONG_DEAD, old))
-    time.sleep(LONG_DEAD)
-    leader = session.endpoint_of(_seats(cluster).look.leader or "")
-    answer = session.client.probe(leader, *rc4.reserve(old, new))
-    text = "%g s after the end of %s, its replacement gets %d. %s"
-    text = (text % (LONG_DEAD, old, answer.status, answer.error)).strip()
-    expect(answer.status == 200 or "not a known" in answer.error, text)
-    return "%s: %s" % ("Yes" if answer.status == 200 else "No", text)
 
 
 def _seatless(cluster: ScratchCluster) -> str:
@@ -273,21 +230,6 @@ ROWS = (
     Row(
         "replace", "The replacement of a running member joins and votes.", replace_follower, FORMED
     ),
-    _question(
-        "address_reusable",
-        "Is a new id admitted at the address of an old one?",
-        is_address_reusable,
-        "form",
-    ),
-    _question(
-        "founder_retires",
-        "Does the replacement of a founding member reach DONE?",
-        does_founder_retire,
-        "replace",
-    ),
-    _question(
-        "second_replacement", "Does a second replacement join and vote?", replaces_again, "replace"
-    ),
     ANEW,
     RESTORE,
     Row("revive", "A fresh id takes the seat of a member that was killed.", revive, SECOND),
@@ -295,10 +237,4 @@ ROWS = (
     Row("after_halt", "After that, the nodes bootstrap.", ScratchCluster.form, FORMED),
     Row("drain", "A member that is drained ends with 2.", drain_follower, THIRD),
     Row("spent_id", "A node with an id that was used ends with 78.", refuse_returning_id, THIRD),
-    _question(
-        "remembers_dead",
-        "Does the leader know an id that has long been dead?",
-        remembers_dead,
-        "after_halt",
-    ),
 )

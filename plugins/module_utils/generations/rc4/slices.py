@@ -6,17 +6,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
+from ...basics.findings import Finding
+from ...basics.waiting import SOON, Polled
 from ...cluster.blueprints import Slice
 from ...cluster.failures import Event
 from ...cluster.look import Look
-from ...cluster.slice_plan import SlicePlan, minimums
+from ...cluster.slice_plan import Policy, SlicePlan, minimums
 from ...operations.applications import executor, follow
+from ...operations.applications.messages import refused
 from ...operations.applications.new_events import NewEvents
+from ...operations.applications.planning import plan_scaling
 from ...operations.applications.slices import PlainSlices
 from ...operations.session import Session
 from ...operations.via_leader import write_through
+from . import held_counts
+
+SHOWN_WITHIN = 3.0  # seconds
 
 
 class Watch(follow.Watch):
@@ -51,3 +58,28 @@ class Slices(PlainSlices):
     """See operations/generation.py."""
 
     EXECUTOR = Executor
+
+    def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
+        """Send one request for each slice, and wait for no instance."""
+        session = self.session
+        plans = [plan_scaling(session, a, count, Policy()) for a, count in counts.items()]
+        if refusals := dict.fromkeys(refusal for plan in plans for refusal in plan.refusals):
+            raise refused(list(refusals))
+        for artifact, count in counts.items():
+            why = f"scale {artifact} to {count} instances"
+            write_through(session, session.dialect.scale(artifact, count), why, lambda: False)
+
+        def is_shown() -> Polled:
+            shown = session.observe().layout.targets
+            are_lower = all(shown.get(a, 0) <= count for a, count in counts.items())
+            return are_lower, "Waiting for the members to show the lower counts."
+
+        # The autoscaler may raise a count again at once, so the end of this wait is no error.
+        if counts and not session.check_mode:
+            session.wait(is_shown, SHOWN_WITHIN, longest_pause=SOON)
+
+    def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
+        return held_counts.hold_counts(self.session, counts)
+
+    def unheld_counts(self, counts: Mapping[str, int]) -> list[Finding]:
+        return [hold.as_finding() for hold in held_counts.missing_holds(self.session, counts)]

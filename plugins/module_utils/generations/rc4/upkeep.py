@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A keeper of 1.0.0-rc4 only saves and restores: a restart would cost its node the seat."""
+"""A keeper of 1.0.0-rc4 only saves and restores: the node's launcher starts it again."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class Upkeep:
 
     def before_saving(self, session: Session, look: Look) -> bool:
         if not look.holds("majority"):
-            self.host.say("Nothing is saved while the cluster has no majority. Run site.")
+            self.host.say("Nothing is saved while the cluster has no majority. Run status.")
         return look.holds("majority")
 
     def after_saving(self, session: Session, look: Look) -> None:

@@ -29,6 +29,7 @@ PEER_LIST = re.compile(r" --peers=\S*")
 SEATS = "Environment=CORE_MAX"
 OF_PROCESS = re.compile(
     r"--(peers|advertise-host)=.*|-Daether\.(state\.dir|storage\.defaultRoot)=.*/storage(/ids/.*)?"
+    r"|--node-id=.*-(\d+|\$\{LAUNCH_NUMBER\})|-Daether\.cluster\.genesis_voters=.*"
 )
 OPTION_NAME = re.compile(r"-X(?:m[nsx]|ss)|[^=]*")
 NAMED_AFTER_A_KEY = re.compile(r"(?<=api[-_]keys).*", re.I)

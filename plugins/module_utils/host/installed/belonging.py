@@ -12,8 +12,11 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from .launcher_files import FOLDER, MEMBERS, NUMBER, LauncherFiles, has_launcher, sockets_of
+
 NODE_ID = re.compile(r"^.*\s[\"']?--node-id=([^\s\"']*)", re.M)
 PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
+INSTALL_DIR = re.compile(rf"-Dpragmatica\.aether\.members=(\S*)/{FOLDER}/{MEMBERS}\b")
 ADVERTISED = re.compile(r"\s--port=(\d+) .*--advertise-host=(\S+)")
 # For a node whose peer list lacks its id.
 LIST_ALL_IDS = (
@@ -24,13 +27,23 @@ LIST_ALL_IDS = (
 
 
 def node_id_of(command: str) -> str:
-    """The id in the command line of a node. Empty without one, or if a variable has it."""
-    found = NODE_ID.search(command)
+    """The id in the command line of a node. Empty without one, or if a variable has it.
+
+    A unit with a launcher has the name of the member instead.
+    """
+    found = NODE_ID.search(command.replace(f"-{NUMBER}", ""))
     return found[1] if found and "$" not in found[1] else ""
 
 
 def peers_of(command: str) -> list[str]:
-    """The peer list in the command line of a node. One that advertises its address adds itself."""
+    """The peer list in the command line of a node. One that advertises its address adds itself.
+
+    A unit with a launcher has its list of members instead, which is read from this host.
+    """
+    install_dir = INSTALL_DIR.search(command)
+    if install_dir and has_launcher(command):
+        sockets = sockets_of(LauncherFiles(install_dir[1]).members())
+        return [f"{name}:{socket}" for name, socket in sockets.items()]
     found, advertised, own = PEERS.search(command), ADVERTISED.search(command), node_id_of(command)
     peers = re.findall("[^,]+", found[1]) if found else []
     if advertised and peers and not any(peer.startswith(own + ":") for peer in peers):
@@ -39,7 +52,7 @@ def peers_of(command: str) -> list[str]:
 
 
 def has_fresh_ids(unit: str) -> bool:
-    """Whether the collection has made the ids in this unit, each of a name and a number."""
+    """Tell whether this is a unit of rc4 without a launcher, whose ids have a number."""
     return "/note-id.sh " in unit
 
 
@@ -49,6 +62,8 @@ def with_identity(unit: str, node_id: str, peers: Sequence[str]) -> str:
     unit = re.sub(r"(?<=--node-id=)\S+|(?<= )%s$" % former, node_id, unit, flags=re.M)
     unit = re.sub(r"(?<=/storage/ids/)%s(?=/)" % former, node_id, unit)
     unit = re.sub(r"(?<=^Environment=CORE_MAX=)\d+", str(len(peers)), unit, flags=re.M)
+    voters = ",".join(peer.partition(":")[0] for peer in peers)
+    unit = re.sub(r"(?<=\.genesis_voters=)\S*", voters, unit)
     return re.sub(r"(?<= --peers=)\S*", ",".join(peers), unit)
 
 

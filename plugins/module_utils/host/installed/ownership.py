@@ -20,6 +20,7 @@ from typing import Any
 from ..notes import notes
 from ..notes.standby import NOTE, PROOF
 from ..system.unit import UNIT
+from .launcher_files import FOLDER as LAUNCHER
 from .running import CERTIFICATES, ENVIRONMENT_FILES, START_PROGRAMS
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
@@ -29,7 +30,7 @@ RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 IN_STORAGE = ("storage/ids", "storage/stream-segments")
 OF_NODE = ("repository", *notes.OF_NODE, "hs_err_pid*.log", "java_pid*.hprof")
-OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases")
+OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases", LAUNCHER)
 
 
 def inside(folder: str, *patterns: str) -> list[str]:

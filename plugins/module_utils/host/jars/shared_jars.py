@@ -103,7 +103,7 @@ def repositories() -> list[Repository]:
     for path in sorted(Path(UNIT).parent.glob("*.service")):
         unit = read_text(str(path))
         named = named_in(unit)
-        is_node = is_own(str(path)) and "/aether-node.jar " in unit
+        is_node = is_own(str(path)) and "/aether-node.jar" in unit
         if not is_node or not {"data_dir", "user"} <= named.keys():
             continue
         data_dir = named["data_dir"]

@@ -11,8 +11,9 @@ DRAINS = "drains"
 RESTART_SINCE = "restart-since"
 RUNNING = ".running"  # the unit writes it when the node starts
 USED_IDS = "used-ids"  # each id that may start only once, and has
+LAUNCHES = "launches.json"  # what the launcher remembers
 ROLLING, RESTARTED = ".rolling", ".restarted"  # only release 0.1.0 wrote these
-OF_NODE = (DRAINS, RESTART_SINCE, RUNNING, USED_IDS, ROLLING, RESTARTED)
+OF_NODE = (DRAINS, RESTART_SINCE, RUNNING, USED_IDS, LAUNCHES, ROLLING, RESTARTED)
 
 # In aether_install_dir, where only root writes.
 UNFINISHED_STEP = "unfinished-step"

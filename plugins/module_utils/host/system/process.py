@@ -118,7 +118,9 @@ def management_port_in(command: Sequence[str]) -> int | None:
 
 
 def jar_in(command: Sequence[str]) -> str:
-    return command[command.index("-jar") + 1] if "-jar" in command[:-1] else ""
+    """Return the JAR after -jar, or else the beginning of the class path."""
+    following = dict(zip(command, command[1:]))
+    return following.get("-jar") or following.get("-cp", "").partition(":")[0]
 
 
 def config_in(command: Sequence[str]) -> str:

@@ -28,6 +28,7 @@ from ..installed.ownership import (
     CERTIFICATES,
     FOLDERS,
     IN_STORAGE,
+    LAUNCHER,
     PROGRAMS,
     RELEASE,
     entries,
@@ -134,7 +135,7 @@ class Installation:
         part.files += [path for path in shared if path not in part.shared]
         written = [*filter(is_own, inside(config, "aether.toml")), *_certificates(config, unit)]
         part.files += self.take(part, config, written)
-        part.programs = self.take(part, install, [*inside(install, *PROGRAMS), *releases])
+        part.programs = self.take(part, install, [*inside(install, *PROGRAMS, LAUNCHER), *releases])
         part.folders += [install + "/releases"] if install in part.folders else []
         for path in filter(is_own, [NEEDRESTART % service]):
             part.files.append(path)

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from ...basics.errors import Data, Options
 from ...basics.option_names import named
 from ...cluster.blueprints import Blueprint, Slice, made_of, with_counts
+from ...cluster.count_holds import with_holds
 from ...cluster.count_rule import (
     VARIABLE,
     CountRule,
@@ -120,7 +121,7 @@ def with_ruled_counts(
         *lowering_warnings(running, blueprint.slices, ruled.counts),
     ]
     if not session.dialect.FLOOR.holds_counts:
-        return _rewritten(blueprint, ruled.counts, {}), policy, remarks
+        return with_holds(_rewritten(blueprint, ruled.counts, {}), ruled.counts), policy, remarks
     unheld = [s for s in blueprint.slices if s.default_minimum and s.minimum < s.instances]
     counts = {**{entry.artifact: entry.instances for entry in unheld}, **ruled.counts}
     # Only the file tells these minimums from the user's.

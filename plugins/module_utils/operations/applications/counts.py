@@ -37,6 +37,7 @@ ARGUMENT_SPEC = {
 AFTER_CHANGE = Policy(allowed=frozenset(), accepts_minimum=True)
 WAIT = "Aether usually replaces a stuck instance by itself within six minutes. Wait for that."
 RUN_SITE = "Then run the playbook site, which starts what is still missing:"
+STEPWISE = "Scaling down, one instance at a time."
 NO_CHANGE = "No instance count has to change."
 
 
@@ -61,7 +62,8 @@ def run(params: Options, session: Session) -> Data:
         if not leaving:
             scaling.lower_where_easy(plan.to_lower(above=members), [])
             scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
-            scaling.hold(plan.counts)
+            # A count that was only fitted to fewer members stays the autoscaler's.
+            scaling.hold(plan.ruled.counts if session.dialect.FLOOR.counts_drift else plan.counts)
             scaling.require_all()
         elif not unsafe_to_write(look):  # else the end of the change lowers them
             scaling.lower_where_easy(plan.to_lower(), leaving)
@@ -147,7 +149,8 @@ class _Scaling:
     def lower_where_easy(self, counts: Mapping[str, int], leaving: list[str]) -> None:
         self._requested.update(counts)
         if counts and not self._session.check_mode:
-            self._session.say("Scaling down, one instance at a time.")
+            is_stepwise = self._session.dialect.FLOOR.holds_counts
+            self._session.say(STEPWISE if is_stepwise else "Scaling down.")
             self._session.slices.lower_where_easy(counts, leaving)
             targets = self._session.last.layout.targets
             lowered = {a: targets[a] for a in counts if 0 < targets.get(a, 0) < self._before[a]}
@@ -197,7 +200,16 @@ class _Scaling:
         try:
             carry_out_or_roll_back(self._session, rollout, plan, always=self._rolls_back)
         except AetherError as error:
-            self._failures[plan.artifact] = error
+            self._note_failure(plan.artifact, error)
+
+    def _note_failure(self, artifact: str, error: AetherError) -> None:
+        """Note an error. A count that has only drifted does not fail a change of members."""
+        may_drift = self._session.dialect.FLOOR.counts_drift and self._policy is AFTER_CHANGE
+        if may_drift and error.kind == "overruled" and error.data.get("shown"):
+            self._failures.pop(artifact, None)
+            self.remarks.append(error.message)
+        else:
+            self._failures[artifact] = error
 
     def _slow_slices(self, artifacts: Iterable[str]) -> list[str]:
         failed = [artifact for artifact in artifacts if artifact in self._failures]
@@ -208,7 +220,7 @@ class _Scaling:
         try:
             self._session.slices.scale(artifact, self._requested[artifact], policy)
         except AetherError as error:
-            self._failures[artifact] = error
+            self._note_failure(artifact, error)
         else:
             del self._failures[artifact]
 

@@ -37,7 +37,12 @@ NEEDED_MB = 100  # for a JAR, and for what a step writes
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
 # A node that a play starts gets its files from the inventory.
 ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
-ENDED_BY_A_START |= {"other_secret", "api_open"}
+ENDED_BY_A_START |= {"other_secret", "api_open", "no_adapter"}
+NO_ADAPTER = (
+    "the node runs without the admission adapter, as release 0.15.0 of the collection has installed"
+    " it. So no member can join, restart or return."
+)
+CONVERT = "One full_restart, with a downtime, or one switchover converts the cluster."
 
 
 @dataclass(frozen=True)
@@ -63,7 +68,7 @@ def compare(
     ours = [host for host in compared if host.id not in {f.node for f in strange}]
     # No restart helps a host with another node, and its address may be the mistake.
     known = [host for host in hosts if not identity_of(host).differs]
-    moved = sorted({node for host in ours for node in former_addresses(host, known)})
+    moved = sorted({node for host in ours for node in _outdated_addresses(host, known)})
     found = [finding for host in ours for finding in differences(host, known, len(moved))]
     if session.generation.node.GUARDED_PATH:
         found += [finding for host in ours for finding in of_access(session, look, host)]
@@ -127,7 +132,10 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
         yield from of_release(host, hosts)
     if not (state.active and state.command and state.peers) or identity_of(host).differs:
         return
-    for other, place in former_addresses(host, hosts).items():
+    if state.lacks_adapter:  # all else that differs changes with it
+        yield Finding("no_adapter", NO_ADAPTER, node=node, remedy=CONVERT)
+        return
+    for other, place in _outdated_addresses(host, hosts).items():
         text = "the peer list has %s at an old address, %s." % (other, place)
         # No member can restart alone while most of them are hard to reach.
         is_most = moved >= majority(len(hosts))
@@ -137,6 +145,11 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     # A restart does not help against a drop-in.
     if not any(finding.code == "overridden" for finding in overriding):
         yield from (Finding("not_applied", text, node=node) for text in not_applied(host))
+
+
+def _outdated_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
+    """Find those that only a restart corrects. Each playbook renews the list of a launcher."""
+    return {} if host.state.has_launcher else former_addresses(host, hosts)
 
 
 def of_services(host: Host) -> Iterator[Finding]:
@@ -249,7 +262,7 @@ def not_applied(host: Host) -> Iterator[str]:
     state = host.state
     of_arguments = list(_other_arguments(host))
     yield from of_arguments
-    if sorted(running_peers(host)) != sorted(state.peers):
+    if not state.has_launcher and sorted(running_peers(host)) != sorted(state.peers):
         yield "the process has another peer list than its unit."
     if state.release != release_of(host):
         yield "the next start changes the build to %s." % state.release

@@ -45,9 +45,18 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
         misled=[h.id for h in hosts if former_entries(h, hosts) or set(lists.get(h.id, ())) - ids],
         moved=moved_members(hosts) if params["change"] == "replace" else (),
         last_ids=[h.state.last_id for h in reached if h.state.last_id],
+        without_adapter=[h.id for h in reached if h.state.lacks_adapter and h.state.active],
+        admitted=_admitted(reached),
         listed_ids=[p.partition(":")[0] for h in reached for p in h.state.peers],
     )
     return with_drains(want, hosts)
+
+
+def _admitted(hosts: Sequence[Host]) -> list[str]:
+    """List the names that every running node with a launcher has in its list of members."""
+    states = [host.state for host in hosts if host.state.has_launcher and host.state.active]
+    lists = [{peer.partition(":")[0] for peer in state.peers} for state in states]
+    return sorted(set.intersection(*lists)) if lists else []
 
 
 def with_drains(want: Want, everyone: Sequence[Host]) -> Want:

@@ -35,9 +35,8 @@ def its_stop(replaced: str, in_sync: Collection[str], steps: Sequence[Step]) -> 
     running = tuple(sorted({replaced, *in_sync}))
     reason = f"{replaced} stops for good on its old host, before its successor starts."
     stop = Step(replaced, "stop", running, reason, drain=True, running=running)
-    successors = [step.node_id for step in steps if step.new or step.node == replaced]
-    if any(successors):  # such a drain ends the process, so it follows the reservation
-        return replace(stop, drain=False, successor=successors[0])
+    if any(step.seats for step in steps):  # such a drain ends the process, so it is the stop
+        return replace(stop, drain=False)
     return stop
 
 

@@ -69,6 +69,7 @@ from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
 from .trial import describe_trial
+from .whole_copies import damaged_members
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]
 ARGUMENT_SPEC: Data = {
@@ -80,7 +81,7 @@ ARGUMENT_SPEC: Data = {
     **options(remove=[], remove_dead=False, keep_lists=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
-    **options(repeated_replacements=False, new_node_first=False, differing=[], order=[]),
+    **options(new_node_first=False, differing=[], order=[]),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
     **options(command="ansible-playbook", allow_data_loss=False),
     **options("path", state_dir=""),
@@ -96,7 +97,6 @@ PASSING = {
     "hung": "Waiting for a node that hangs to answer.",
     "migrating": "Waiting for a migration to end.",
     "in_between": "Waiting for a running node to become a healthy member, or to halt.",
-    "replacing": "Waiting for the cluster to end its replacement.",
 }
 PATIENCE = 30.0
 NEW_RESTART = (
@@ -256,6 +256,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         must_drain = any(host.must_drain for host in hosts)
         resumed = replace(resumed, crosses=crosses, once_drained=drained, must_drain=must_drain)
         resumed = with_drains(resumed, as_steps_treat(hosts, look, want))
+        if want.change in ("start", "restart") and look.leader and not crosses:
+            resumed = replace(resumed, damaged=damaged_members(session, look))
         order = generation.members.order(look, resumed)
         order = stopped_first(order, want.hung)
         # A node that has ended during this wait does not run, whatever its host has shown before.

@@ -75,7 +75,7 @@ def _plain_stops(steps: Sequence[Step], hosts: Sequence[Host]) -> dict[str, bool
     stops = {}
     for step in steps:
         host = by_id.get(step.node, Host())
-        is_replaced = bool(step.node_id or step.successor)  # on 1.0.0-rc4, which always drains
+        is_replaced = bool(step.seats)  # on 1.0.0-rc4, which always drains
         is_drained = is_replaced or (host.must_drain and not step.skips_drain)
         if step.action in ("restart", "stop") and not is_drained:
             stops[step.node] = not (host.tries_drain and "only_instance" in host.drain_allow)
@@ -168,7 +168,8 @@ def with_traffic(params: Options, session: Session, change: Callable[[], Data]) 
     others = [endpoint for endpoint in members if endpoint.name != node]
     with Requests(session.client, others, path, headers) as probes:
         result = change()
-        runs = params["state"] != "stopped" and not result.get("falls_back")
+        has_seat = not (result.get("falls_back") or step.awaits_partner)
+        runs = params["state"] != "stopped" and has_seat
         if step.graceful and runs and session.last.leader:
             # A path that fails everywhere, as with a database that is down, is not its fault.
             works = any(not a.problem for a in probes.between(time.monotonic() - 2.0))

@@ -13,6 +13,7 @@ from ...basics.waiting import Polled
 from ...cluster.look import Look
 from ..session import Session
 
+DECIDED_WITHIN = 45.0  # seconds in which a copy that lags catches up, or counts as damaged
 PURPOSE = "Waiting for the copies of entities, streams and topics."
 
 
@@ -32,6 +33,12 @@ def wait_for_copies(
     # A poll at the end of the time may get no answers. The one before it says more.
     is_cut_short = len(polls) > 1 and polls[-2] and not _is_final(polls[-1])
     return polls[-2] if is_cut_short else polls[-1]
+
+
+def damaged_members(session: Session, look: Look) -> list[str]:
+    """Return the members that a plan restarts. While one is down, copies lack for that reason."""
+    is_complete = len(look.healthy) == len(look.ids)
+    return members_to_cure(wait_for_copies(session, look, DECIDED_WITHIN)) if is_complete else []
 
 
 def members_to_cure(findings: Sequence[Finding]) -> list[str]:

@@ -32,7 +32,8 @@ def read_views(cluster: ScratchCluster) -> str:
     questions += [api.glance, api.member_settings, api.served_routes, api.schemas, api.repositories]
     for name in cluster.nodes:
         for question in questions:
-            session.ask(name, question)
+            # Without the time limit of session.ask, because a new cluster may answer "not yet".
+            question(session.client, session.endpoint_of(name))
         peers, others = session.ask(name, api.connected_peers), set(cluster.nodes) - {name}
         expect(others <= peers, "%s is connected to: %s." % (name, ", ".join(sorted(peers))))
         own = session.ask(name, api.read_load)["node"]

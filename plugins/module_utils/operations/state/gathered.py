@@ -116,6 +116,10 @@ class Gathered:
             now = self.since(before.state)
             self.difference = difference(before.state, now, self.defaults, before.lost | on_disks)
 
+    def without_drift(self, found: Difference) -> Difference:
+        """Return the part of a difference that the autoscaler cannot have caused."""
+        return found.without_counts() if self.session.dialect.FLOOR.counts_drift else found
+
     def _leave_out_stand_ins(self, before: State) -> None:
         layout = self.look.layout
         active = [a for a in layout.targets if layout.active(a)] if self.look.reliable else None

@@ -107,7 +107,7 @@ def save(path: str, params: Options, session: Session) -> Data:
     with failing_with(result):
         if not now.told:
             raise AetherError("no_member_answers", "Nothing was saved: %s" % shown)
-        differs = "; ".join(now.difference.sentences())
+        differs = "; ".join(now.without_drift(now.difference).sentences())
         if before and differs:
             text = (
                 "'%s' has another state, saved at %s, and is not overwritten. Give a new directory."
@@ -260,7 +260,7 @@ class Restore:
             self.put_back(left.steps(self.replaces))
             left = self.compare(self.session.last)
         gone = absent(self.saved.state, self.now.state)
-        if gone or left.steps(self.replaces):
+        if gone or self.now.without_drift(left).steps(self.replaces):
             differs = left.sentences() or ["blueprint %s: none" % name for name in gone]
             text = "Everything was sent, but the cluster still differs from %s: %s."
             text = text % (path, "; ".join(differs))
@@ -340,6 +340,8 @@ class Restore:
         """What to send. Raises AetherError, before anything is sent."""
         difference, params = self.now.difference.without_pauses(), self.params
         self.unpaused = {s.value: s for s in self.now.difference.missing if s.kind == "pause"}
+        if not params["overwrite"]:  # a count that has drifted stays, and refuses nothing
+            difference = replace(difference, newer=self.now.without_drift(difference).newer)
         newer = [step.why for step in difference.newer]
         if newer and self.replaces and not params["overwrite"]:
             text = (

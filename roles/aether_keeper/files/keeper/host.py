@@ -24,6 +24,7 @@ from aether.generations.session import Session as AnySession
 from aether.generations.upkeep import Upkeeps
 from aether.host.disk import Disk, OwnDisks
 from aether.host.installed.booting import is_locked
+from aether.host.installed.launcher_files import LauncherFiles
 from aether.host.jars.node_jar import of_jar
 from aether.host.notes.standby import read_note
 from aether.operations.applications.jars import upload_through
@@ -33,6 +34,7 @@ from aether.operations.state.upkeep import RENEWAL, Upkeep, log
 from aether.saving import saved
 from aether.saving.keepers import ask_for_balancers, ask_keepers
 from aether.saving.lineage import address_of
+from aether.saving.saved_data import saved_data_names
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
 from aether.saving.wanted_counts import lowered_slices
@@ -64,6 +66,7 @@ class Host:
         self.has_trouble = self.cannot_copy = self.restarts = False
         self.checks = CheckRecord(config.folder)
         self.restore_watch = RestoreWatch()
+        self.is_halted = False  # no node has answered at the last look
         self.is_leaving = False  # the health check fails, because the node is about to restart
         self._upkeeps = Upkeeps(self)
         self._upkeep: Upkeep | None = None
@@ -168,6 +171,18 @@ class Host:
         is_changed = is_locked(self.config.lock)
         forming = self._upkeep.still_forming(look) if self._upkeep else ""
         return forming or ("A playbook changes the cluster." if is_changed else "")
+
+    def may_form(self) -> bool:
+        """Whether the launchers may form a new cluster without a person, as far as this host knows.
+
+        That loses entities, streams and durable topics, so the saved applications must have none.
+        """
+        files = LauncherFiles(os.path.dirname(self.config.maintenance))
+        is_wanted = self.config.restore and not (self.standby().is_stopped or files.is_held())
+        if not (self.is_halted and is_wanted) or is_locked(self.config.lock):
+            return False
+        state = self.shelf.copy
+        return state is not None and not saved_data_names(state)
 
     def may_change(self, look: Look) -> bool:
         """Whether the keeper may restart its node or apply something now."""

@@ -36,6 +36,7 @@ def report(host: Host) -> dict[str, Any]:
         "generation": host.generation,
         "confirmed_seconds_ago": found.confirmed,
         "holds_back_counts": found.holds_back_counts,
+        "may_form": host.may_form(),  # the launchers ask this
         "trouble": host.has_trouble,
         "cannot_copy": host.cannot_copy,
         # What booting.py has noted about the start of the node.

@@ -1,0 +1,76 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What each host needs of the admission adapter and its list of members, by the plan."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from ...module_utils.basics.errors import Data
+from ...module_utils.host.config.description import digest
+from ...module_utils.host.installed.launcher_files import Listed
+from ..inventory.cluster import Inventory, members_of
+from ..inventory.variables import value_of
+from ..render.launcher import ADAPTER
+from ..run_state import RunState
+
+
+def wanted_lines(inventory: Inventory, names: Collection[str]) -> list[str]:
+    lines = []
+    for member in members_of(inventory.nodes):
+        port = value_of("aether_keeper_port", inventory.variables_of(member["host"]))
+        url = member["endpoint"].partition("=")[2]
+        keeper_url = f"http://{member['address']}:{port}"
+        if member["id"] in names:
+            lines.append(Listed(member["id"], member["socket"], url, keeper_url).line)
+    return lines
+
+
+def widened(present: Sequence[str], wanted: Sequence[str]) -> list[str]:
+    """Keep the lines of members that have yet to leave or to move. The wanted ones come last."""
+    return [*(line for line in present if line not in wanted), *wanted]
+
+
+def before_steps(inventory: Inventory, run: RunState) -> dict[str, Data]:
+    """Return the options of _aether_admission for each host that needs a visit."""
+    plan = run.plan
+    wanted = wanted_lines(inventory, plan.members)
+    states = {host: run.of(host).state for host in plan.everyone}
+    running = [line for state in states.values() if state.active for line in state.members]
+    # A new cluster has no use for the lines of the previous one.
+    lines = wanted if plan.forms else widened(list(dict.fromkeys(running)), wanted)
+    batch = inventory.variable("ansible_play_batch")  # later hosts install in their own turn
+    starts = {step.host: step for step in plan.steps if step.action != "stop"}
+    source = ADAPTER.read_text(encoding="utf-8")
+    visits = {}
+    for host, state in states.items():
+        step = starts.get(host) if host in batch else None
+        options: Data = {}
+        if (step or state.has_launcher) and list(state.members) != lines:
+            options["members"] = lines
+        if step and state.adapters.get(step.release) != digest(source):
+            java = value_of("aether_java", inventory.variables_of(host))
+            options.update(release=step.release, java=java, source=source)
+        if options:
+            visits[host] = options
+    return visits
+
+
+def at_end(inventory: Inventory, run: RunState) -> dict[str, Data]:
+    """Return the same for the members whose list has more than the members."""
+    if run.has_ended or run.steps_left:
+        return {}
+    plan = run.plan
+    wanted = wanted_lines(inventory, plan.members)
+    states = {host: run.of(host).state for host in plan.everyone}
+    if all(line in wanted for state in states.values() if state.active for line in state.members):
+        return {}
+    members = {m["host"] for m in members_of(inventory.nodes) if m["id"] in plan.members}
+    started = {step.host for step in plan.steps}
+    return {
+        host: {"members": wanted}
+        for host, state in states.items()
+        if host in members and (state.has_launcher or host in started)
+    }

@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The files of the launcher, which starts each process of a node of 1.0.0-rc4."""
+
+from __future__ import annotations
+
+from ...module_utils.api.minting import KEEPERS_LIFE, certificates
+from ...module_utils.basics.errors import Data
+from ...module_utils.host.installed.launcher_files import FOLDER
+from ..inventory.paths import ROOT
+from ..inventory.variables import Variables, value_of
+from .program import program_files
+
+FILES = ROOT / "roles" / "aether_service" / "files"
+LAUNCHER = FILES / "aether_launcher.py"
+ADAPTER = FILES / "OwnHosts.java"
+
+
+def launcher_files(variables: Variables) -> list[Data]:
+    """They belong to the collection, so a difference is no reason to restart a node."""
+    texts = program_files(LAUNCHER)
+    if value_of("aether_tls", variables):
+        secret = value_of("aether_cluster_secret", variables)
+        texts["ca.pem"] = certificates(secret, KEEPERS_LIFE)[0].decode()
+    folder = f"{value_of('aether_install_dir', variables)}/{FOLDER}"
+    return [{"path": f"{folder}/{name}", "content": text} for name, text in texts.items()]

@@ -1,0 +1,105 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Asks the members and their keepers. One that does not answer as expected says nothing."""
+
+from __future__ import annotations
+
+import json
+import ssl
+from collections.abc import Sequence
+from contextlib import closing
+from dataclasses import replace
+from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+from aether.api.admin_key import admin_key
+from aether.generations.rc4.launch_rules import Report
+from aether.host.installed.booting import ask_at_once
+from aether.host.installed.launcher_files import Listed
+
+TIMEOUT = 3.0  # seconds for one request
+LARGEST = 4_000_000  # bytes of an answer
+NO_ANSWER = (OSError, HTTPException, ValueError, LookupError, TypeError, AttributeError)
+
+
+class Members:
+    def __init__(self, secret: str, authority: Path):
+        self._key = admin_key(secret)
+        self._authority = authority
+        self._urls: dict[str, str] = {}  # where each process has answered
+
+    def reports(self, listed: Sequence[Listed]) -> list[Report]:
+        urls = sorted({member.url for member in listed})
+        answers = ask_at_once(self._report, urls, 2 * TIMEOUT)
+        return list({report.id: report for report in answers if report}.values())
+
+    def keepers_allow_forming(self, listed: Sequence[Listed]) -> bool:
+        """Tell whether the keeper of every member agrees to a new cluster."""
+        keepers = list({member.name: member for member in listed}.values())
+        return bool(keepers) and all(ask_at_once(self._allows_forming, keepers, 2 * TIMEOUT))
+
+    def ask(self, node_id: str, path: str, body: object = None) -> Any:
+        """Send a request to a process that has answered before. Raises one of NO_ANSWER."""
+        return self._request(self._urls[node_id], path, body, self._key)
+
+    def _allows_forming(self, member: Listed) -> bool:
+        try:
+            report = self._request(member.keeper_url, "/")
+            return report["member"] == member.name and report["may_form"] is True
+        except NO_ANSWER:
+            return False
+
+    def _report(self, url: str) -> Report | None:
+        try:
+            node_id = str(self._request(url, "/health/live")["nodeId"])
+        except NO_ANSWER:
+            return None
+        self._urls[node_id] = url
+        try:
+            return self._report_of_member(node_id)
+        except NO_ANSWER:  # it knows the key only once it is in a cluster
+            return Report(node_id)
+
+    def _report_of_member(self, node_id: str) -> Report:
+        status = self.ask(node_id, f"/api/v1/nodes/status/{node_id}")
+        membership = self.ask(node_id, "/api/v1/cluster/membership")
+        voting = status["voterReconfiguration"]
+        is_forming = voting["stage"] == "GENESIS_PENDING"
+        report = Report(
+            node_id,
+            leader=status["leader"],
+            has_quorum=not membership["belowThreshold"],
+            voters=frozenset(() if is_forming else voting["installedVoters"]),
+            states={member["nodeId"]: member["state"] for member in membership["members"]},
+        )
+        if report.leader != node_id:
+            return report
+        try:
+            nodes = self.ask(node_id, "/api/v1/nodes/live")["nodes"]
+            sockets = {node["nodeId"]: node["address"] for node in nodes if node.get("address")}
+            wanted = self.ask(node_id, "/api/v1/cluster/config")["coreCount"]
+        except NO_ANSWER:  # it has only just been elected
+            return report
+        return replace(report, sockets=sockets, wanted=wanted)
+
+    def _request(self, url: str, path: str, body: object = None, key: str = "") -> Any:
+        place = urlsplit(url)
+        connection = HTTPConnection(place.netloc, timeout=TIMEOUT)
+        if place.scheme == "https":
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.load_verify_locations(self._authority)
+            connection = HTTPSConnection(place.netloc, timeout=TIMEOUT, context=context)
+        headers = {"Content-Type": "application/json", **({"X-API-Key": key} if key else {})}
+        with closing(connection):
+            if body is None:
+                connection.request("GET", path, headers=headers)
+            else:
+                connection.request("POST", path, json.dumps(body), headers)
+            response = connection.getresponse()
+            if response.status != 200 and not path.startswith("/health/"):
+                raise HTTPException(response.status)
+            return json.loads(response.read(LARGEST))
