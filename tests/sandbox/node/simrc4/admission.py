@@ -24,9 +24,9 @@ def has_adapter(class_path: Sequence[str], disk: Disk) -> bool:
 
 
 def is_listed(node_id: str, members_file: str, disk: Disk) -> bool:
-    """Tell whether the id is NAME-N, and the file has NAME at this moment."""
+    """Tell whether the id is NAME-N, and a line of the file begins with NAME at this moment."""
     name, _, number = node_id.rpartition("-")
     if not members_file or not name or not number.isdecimal():
         return False
     content = disk.read(members_file) or b""
-    return name in content.decode().splitlines()
+    return any(line.split(" ")[0] == name for line in content.decode().splitlines())

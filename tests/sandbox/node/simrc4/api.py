@@ -13,7 +13,7 @@ from urllib.parse import unquote
 
 from simnode.http import Request, Response
 
-from . import blueprints, handlers, repository, seats, streams, tuning, views
+from . import blueprints, handlers, records, repository, seats, streams, tuning, views
 from .answers import Failure, body_of, problem, pruned
 from .node import Node
 from .serving import caller
@@ -51,6 +51,7 @@ ENDPOINTS = {
     "GET /whoami": Endpoint(LOCAL, _whoami),
     "GET /health": Endpoint(LEADER, views.health),
     "GET /nodes": Endpoint(LEADER, views.nodes),
+    "GET /nodes/live": Endpoint(LOCAL, views.live_nodes),
     "GET /nodes/status": Endpoint(LEADER, views.status),
     "GET /nodes/status/*": Endpoint(NAMED, views.status),
     "GET /nodes/slices": Endpoint(LEADER, views.own_slices),
@@ -111,6 +112,12 @@ ENDPOINTS = {
     "GET /alerts/history": Endpoint(LOCAL, views.alerts),
 }
 REPLICAS = Endpoint(LOCAL, streams.replicas)
+# Below /streams/NAMESPACE/NAME/VERSION: the method, the next part, and the number of all parts.
+RECORDS = {
+    ("POST", 4): Endpoint(LEADER, records.create, OPERATOR),
+    ("POST", "publish", 5): Endpoint(LEADER, records.publish, OPERATOR),
+    ("GET", "read", 6): Endpoint(LEADER, records.read),
+}
 FOR_TESTS = {
     "GET /sim/streams": Endpoint(LEADER, streams.truth),
     "POST /sim/streams/declare": Endpoint(LEADER, streams.declare),
@@ -172,6 +179,8 @@ def _endpoint(node: Node, request: Request) -> tuple[Endpoint | None, list[str]]
     parts = path[len(base) :].split("/")
     if request.method == "GET" and parts[0] == "streams" and parts[3:] == ["replicas-local"]:
         return REPLICAS, [unquote(part) for part in parts[1:3]]
+    if parts[0] == "streams" and (action := RECORDS.get((request.method, *parts[4:5], len(parts)))):
+        return action, [":".join(parts[1:4]), *parts[5:]]
     for fixed in range(len(parts), 0, -1):
         pattern = "/".join(parts[:fixed] + ["*"] * (len(parts) - fixed))
         endpoint = ENDPOINTS.get("%s /%s" % (request.method, pattern))

@@ -153,6 +153,24 @@ def nodes(node: Node, request: Request) -> Table:
     return {"nodes": [{"nodeId": p, "role": "CORE", "isLeader": p == node.leader} for p in found]}
 
 
+def live_nodes(node: Node, request: Request) -> Table:
+    """List the nodes that it has not given up, each with its cluster address."""
+    view = node.membership
+    states = seats.reported(node)
+    present = view.having("Member", "Departing")
+    entries = [
+        {
+            "nodeId": peer,
+            "address": node.address if peer == node.id else view.members[peer].address,
+            "role": "CORE",
+            "swimAlive": peer in present,
+            "reportedState": states.get(peer, ""),
+        }
+        for peer in view.having("Observed", "Member", "Suspect", "Departing")
+    ]
+    return {"nodes": entries, "liveCount": len(present), "zombieCount": len(entries) - len(present)}
+
+
 def health(node: Node, request: Request) -> Table:
     peers = len(node.membership.heard)
     return {
