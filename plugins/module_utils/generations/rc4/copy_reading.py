@@ -32,7 +32,9 @@ OFFSET = Form("an offset", int, lambda value: -1 <= value <= LARGEST)
 MOST_PARTITIONS = 20_000
 USUAL_COPIES = 3
 REQUESTS_AT_ONCE = 16
-REREAD_PAUSES = (0.2, 0.8)  # seconds in which a replica confirms what was under way
+# Seconds in which a replica confirms what was under way, and an idle owner starts to serve.
+REREAD_PAUSES = (0.2, 0.4, 0.8)
+NOT_TAKEN_OVER = "has not taken it over"
 
 # Within 25 s, a replica compares itself with its owner. Then a good one confirms its offset, also
 # to a new owner, and a damaged one stops.
@@ -132,7 +134,7 @@ class _PartitionReader:
         """Read each partition. A copy is good if it soon has all that the first answer shows."""
         partitions = self._in_parallel(self._read, places)
         for pause in REREAD_PAUSES:
-            if any(map(_is_behind, partitions)):
+            if any(map(_may_settle, partitions)):
                 time.sleep(pause)
                 partitions = self._in_parallel(self._read_again, partitions)
         return tuple(self._in_parallel(self._with_progress, partitions))
@@ -177,7 +179,7 @@ class _PartitionReader:
             return replace(partition, trouble=f"its owner {owner} does not show it ({reason})")
         if not shown.is_served:
             reason = f" ({shown.obstacle})" if shown.obstacle else ""
-            return replace(partition, trouble=f"its owner {owner} has not taken it over{reason}")
+            return replace(partition, trouble=f"its owner {owner} {NOT_TAKEN_OVER}{reason}")
         records = shown.records if records is None else records
         offsets = {**shown.offsets, owner_id: max(records, shown.records) - 1}
         copies = tuple(
@@ -192,9 +194,10 @@ class _PartitionReader:
         return Copy(member, node_id, GOOD if offset >= records - 1 else BEHIND, offset)
 
     def _read_again(self, partition: Partition) -> Partition:
-        if not _is_behind(partition):
+        if not _may_settle(partition):
             return partition
-        return self._read((partition.stream, partition.number), partition.records)
+        records = None if partition.trouble else partition.records
+        return self._read((partition.stream, partition.number), records)
 
     def _wanted_copies(self, owner_id: str, shown: Replicas) -> int:
         """Return the replication factor, which no request shows. Raises EndpointTrouble.
@@ -225,8 +228,10 @@ class _PartitionReader:
             return copy
 
 
-def _is_behind(partition: Partition) -> bool:
-    return any(copy.state == BEHIND for copy in partition.copies)
+def _may_settle(partition: Partition) -> bool:
+    """Tell whether the partition may look whole a moment later."""
+    is_behind = any(copy.state == BEHIND for copy in partition.copies)
+    return is_behind or partition.trouble.endswith(NOT_TAKEN_OVER)
 
 
 @dataclass(frozen=True)
