@@ -40,7 +40,8 @@ class Members(Cluster):
         own = "-Dmaven.repo.local=" + self.hosts.folders[host].path
         file = Path(self.hosts.folders[host].config, "aether.toml")
         file.write_text(self.disks[host].files[world.CONFIG])
-        return super().start(host, [own, *command[1:]], environ, **switches)
+        others = [word for word in command if not word.startswith("-Dmaven.repo.local=")]
+        return super().start(host, [own, *others], environ, **switches)
 
     def start_all(self):
         """Forms anew: the names stay, the ids do not."""

@@ -133,14 +133,15 @@ def _wait_for_state(cluster: ScratchCluster, wanted: Data) -> None:
 
 
 FORMED = ("form",)
-FIRST_ROWS = (
-    Row("form", "Three nodes start with the collection's files, and form.", ScratchCluster.form),
+FORM = Row("form", "Three nodes start with the collection's files, and form.", ScratchCluster.form)
+REQUESTS = (
     Row("read", "Each member answers all that the playbooks read.", read_views, FORMED),
     Row("keys", "The management API refuses a missing or wrong key.", refuse_without_key, FORMED),
     Row("threshold", "All members show a threshold that was written.", write_threshold, FORMED),
     Row("settings", "All members show an override and a logging level.", write_settings, FORMED),
     Row("validate", "The cluster checks a blueprint without applying it.", validate, FORMED),
 )
+FIRST_ROWS = (FORM, *REQUESTS)
 SAVE = Row("save", "The state can be saved.", save, ("settings",))
 ANEW = Row("form_anew", "After all have stopped, they form an empty cluster.", form_anew, FORMED)
 RESTORE = Row("restore", "The saved state can be restored.", restore, ("save", "form_anew"))

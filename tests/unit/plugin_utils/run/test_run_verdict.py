@@ -231,6 +231,12 @@ def test_counts_are_set_only_if_the_plan_has_some(counts, are_set):
     assert end_of({**PLAN, "slice_instances": None, **counts}).sets_counts is are_set
 
 
+@pytest.mark.parametrize(("generation", "are_set"), [("rc4", True), ("alpha", False)])
+def test_a_removal_on_rc4_lowers_counts_that_rose_after_its_plan(generation, are_set):
+    plan = {**PLAN, "slice_instances": None, "change": "remove", "generation": generation}
+    assert end_of(plan).sets_counts is are_set
+
+
 @pytest.mark.parametrize(("change", "has_shrunk"), [("remove", True), ("add", False)])
 def test_only_a_removal_has_shrunk_the_cluster(change, has_shrunk):
     assert end_of({**PLAN, "change": change}).has_shrunk is has_shrunk
