@@ -6,13 +6,8 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
-from functools import partial
-
 from ..module_utils.basics.errors import Data
-from ..module_utils.operations.session import Session
 from ..plugin_utils.hosts.disks import HostDisks, disks_behind
-from ..plugin_utils.hosts.member_hosts import host_of_member
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import as_list
 from ..plugin_utils.tunnel.via import has_notes_there
@@ -20,10 +15,6 @@ from ..plugin_utils.turn_action import TurnAction
 
 
 class ActionModule(TurnAction):
-    def around(self, inventory: Inventory, session: Session) -> AbstractContextManager[object]:
-        session.host_of_member = partial(host_of_member, self, inventory)
-        return super().around(inventory, session)
-
     def must_outlast_job(self, arguments: Data) -> bool:
         return arguments.get("state", "drained") == "drained" and self._starts_several_jobs()
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from ..module_utils.basics.errors import AetherError, Data
@@ -17,7 +16,6 @@ from ..module_utils.cluster.member_step import MemberStep
 from ..module_utils.operations.session import Session
 from ..module_utils.run_operation import failure
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
-from ..plugin_utils.hosts.member_hosts import host_of_member
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.plain import plain
@@ -65,7 +63,6 @@ class ActionModule(OperationAction):
     @contextmanager
     def around(self, inventory: Inventory, session: Session) -> Iterator[None]:
         """Hold the turn from check to sync. Only the nodes of a new cluster may start together."""
-        session.host_of_member = partial(host_of_member, self, inventory)
         member = session.params["name"]
         state = session.params["state"]
         step = MemberStep.from_data(session.params["step"])

@@ -55,6 +55,7 @@ from .ansible_compat.support import lacking
 from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
 from .hosts.former_ports import former_ports
+from .hosts.member_hosts import host_of_member
 from .inventory.app_access import allows_open_routes
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
@@ -240,6 +241,7 @@ class OperationAction(ActionBase):
                     from_host=partial(fetch_file, RemoteHost(self, task_vars)),
                     folder=C.DEFAULT_LOCAL_TMP,
                     disks=self.disks,
+                    host_of_member=partial(host_of_member, self, inventory),
                 )
         except BadInventory as error:  # an operation reads some variables only on a host's visit
             outcome = {"failed": True, "msg": str(error), "failure": {"kind": "bad_inventory"}}

@@ -54,6 +54,7 @@ class MemberHost(NamedTuple):
 
     run: Callable[..., Data]
     graceful: Graceful | None
+    data_dir: str = ""
 
 
 @dataclass(eq=False)

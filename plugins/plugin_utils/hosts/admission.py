@@ -30,6 +30,8 @@ def wanted_lines(inventory: Inventory, names: Collection[str]) -> list[str]:
 
 def widened(present: Sequence[str], wanted: Sequence[str]) -> list[str]:
     """Keep the lines of members that have yet to leave or to move. The wanted ones come last."""
+    if set(wanted) <= set(present):
+        return list(present)
     return [*(line for line in present if line not in wanted), *wanted]
 
 
@@ -39,8 +41,7 @@ def before_steps(inventory: Inventory, run: RunState) -> dict[str, Data]:
     wanted = wanted_lines(inventory, plan.members)
     states = {host: run.of(host).state for host in plan.everyone}
     running = [line for state in states.values() if state.active for line in state.members]
-    # A new cluster has no use for the lines of the previous one.
-    lines = wanted if plan.forms else widened(list(dict.fromkeys(running)), wanted)
+    lines = widened(list(dict.fromkeys(running)), wanted)
     batch = inventory.variable("ansible_play_batch")  # later hosts install in their own turn
     starts = {step.host: step for step in plan.steps if step.action != "stop"}
     source = ADAPTER.read_text(encoding="utf-8")

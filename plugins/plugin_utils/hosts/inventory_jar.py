@@ -10,6 +10,7 @@ continue without the JAR, because a colleague's controller may lack it.
 
 from __future__ import annotations
 
+import fcntl
 import os
 import re
 from collections.abc import Iterable, Mapping
@@ -158,9 +159,11 @@ def _verify_once(file: Path) -> None:
     facts = file.stat()
     name = f"verified-{facts.st_dev}-{facts.st_ino}-{facts.st_size}-{facts.st_ctime_ns}"
     mark = Path(C.DEFAULT_LOCAL_TMP, name)
-    if not mark.exists():
-        verify(file)
-        mark.touch()
+    with open(f"{mark}.lock", "wb") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # that task has a process for each host
+        if not mark.exists():
+            verify(file)
+            mark.touch()
 
 
 def _has_build_of_member(inspection: Mapping[str, Any]) -> bool:

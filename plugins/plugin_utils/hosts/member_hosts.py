@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Lets an operation change the service of any member, also from a play without ``become``."""
+"""Lets an operation visit the host of any member, also from a play without ``become``."""
 
 from __future__ import annotations
 
@@ -40,4 +40,4 @@ def host_of_member(action: Any, inventory: Inventory, name: str) -> MemberHost |
             return {"unreachable": True, "msg": " ".join(str(error).split())}
         return {**done, "msg": " ".join(reason(done))} if done.get("failed") else done
 
-    return MemberHost(run, graceful_of(variables))
+    return MemberHost(run, graceful_of(variables), value_of("aether_data_dir", variables))

@@ -88,6 +88,15 @@
     aether__leaving: "{{ hostvars | pragmatica.aether.members([aether_old_host]) }}"
   run_once: true
 
+- name: Refuse to stop a member whose successor could not join
+  ansible.builtin.assert:
+    that: not (aether__old.lacks_adapter and aether__old.active)
+    fail_msg: >-
+      No changes were made. {{ aether_replace }} runs without the admission adapter, so no successor can join.
+      One full_restart, with a downtime, or one switchover converts the cluster. [no_adapter]
+    quiet: true
+  run_once: true
+
 - name: Refuse a successor with another cluster secret
   ansible.builtin.assert:
     that: aether__old.secret_digest in ['', aether__secret | hash('sha256')]

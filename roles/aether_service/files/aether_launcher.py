@@ -5,7 +5,7 @@
 """Starts each process of a member of Aether 1.0.0-rc4 under a fresh id. The node's unit runs it.
 
     aether_launcher.py prepare NAME    waits until the node may start, and chooses id and peers
-    aether_launcher.py watch NAME      ends the node if it gets no seat
+    aether_launcher.py watch NAME      ends the node if it gets no seat, or a damaged copy
 
 ``generations/rc4/launch_rules.py`` has the rules. The working folder is the node's data folder.
 """
@@ -20,7 +20,8 @@ from pathlib import Path
 
 from aether.generations.rc4 import launch_rules as rules
 from aether.generations.rc4.ids import name_in
-from aether.generations.rc4.launch_rules import Launch, Wait
+from aether.generations.rc4.launch_rules import Launch, Report, Wait
+from aether.host.installed.copy_logs import read_copy_logs
 from aether.host.installed.launcher_files import Invitation, LauncherFiles, sockets_of
 from launcher.history import History
 from launcher.members import Members
@@ -49,7 +50,7 @@ class Launcher:
         invitation = self.files.invitation()
         is_invited = self.history.accept(invitation.at)
         if seconds := rules.backoff(self.history.failures):
-            say(f"{self.name} waits {seconds:.0f} s, because its last start got no seat.")
+            say(f"{self.name} waits {seconds:.0f} s, because its last start has failed.")
             time.sleep(seconds)
         founders = invitation.founders if is_invited else ()
         launch = self._wait_for_launch(Invitation(invitation.at, founders))
@@ -93,16 +94,34 @@ class Launcher:
         """End the node unless it gets a seat in time. A playbook looks after its own founders."""
         node_id = self.history.used_ids()[-1]
         deadline = time.monotonic() + rules.SEAT_WITHIN
-        while not rules.has_seat(node_id, self.members.reports(self.files.members())):
+        while not rules.has_seat(node_id, self._reports()):
             if time.monotonic() > deadline and not self.history.is_supervised:
                 say(f"{node_id} has no seat after {rules.SEAT_WITHIN:.0f} s, and is ended.")
                 os.kill(process, signal.SIGKILL)
                 return
-            time.sleep(LONG_PAUSE)
+            time.sleep(PAUSE if time.monotonic() < deadline else LONG_PAUSE)
+        failures = self.history.failures
         self.history.note_seat()
         say(f"{node_id} has its seat.")
-        if self.history.has_founded and not self.history.is_supervised:
+        if not self.history.has_founded:
+            self._watch_copies(node_id, process, failures)
+        elif not self.history.is_supervised:
             complete_cluster(self.name, self.members, self.files.members())
+
+    def _watch_copies(self, node_id: str, process: int, failures: int) -> None:
+        deadline = time.monotonic() + rules.COPIES_WITHIN
+        while time.monotonic() < deadline:
+            logs = read_copy_logs(str(self.history.folder), node_id)
+            damaged = ", ".join(sorted(name for name in logs if not logs[name]))
+            if damaged and rules.survives_end_of(node_id, self._reports()):
+                say(f"{node_id} has a damaged copy of {damaged}, and is ended.")
+                self.history.note_failures(failures)
+                os.kill(process, signal.SIGKILL)
+                return
+            time.sleep(PAUSE)
+
+    def _reports(self) -> list[Report]:
+        return self.members.reports(self.files.members())
 
 
 def main(command: str, name: str) -> None:

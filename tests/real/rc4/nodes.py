@@ -111,7 +111,7 @@ def fault_of_copies(bed: Bed) -> str:
             copy["nodeId"]
             for copy in view["replicas"]
             if copy["nodeId"] in hosts
-            and copy["state"] == "CAUGHT_UP"
+            and (copy["state"] == "CAUGHT_UP" or not view["ownerHeadOffset"])  # or it is empty
             and copy["confirmedOffset"] >= view["ownerHeadOffset"] - MOST_LAG
         }
         if len(good | {owner}) < COPIES:

@@ -60,6 +60,7 @@ class Copy:
     node_id: str
     state: str = GOOD
     offset: int = -1
+    is_proven: bool = False  # its host shows that it is not damaged
 
 
 class Fault(NamedTuple):

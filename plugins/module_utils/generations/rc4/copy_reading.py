@@ -21,6 +21,7 @@ from ...basics.waiting import Polled
 from ...cluster.look import NO_VIEW, Look
 from ...operations.session import Session
 from .copies import AT_RISK, BEHIND, DAMAGED, GOOD, NEW, Copies, Copy, Partition, names_of_streams
+from .copy_proofs import CopyProofs
 from .seats import Seats
 
 STREAMS = "/api/v1/streams"
@@ -288,7 +289,8 @@ def _state(copy: Copy, seconds: float, is_written: bool) -> str:
     """Return a copy's state. Only writes damage a copy, and only they would show the damage."""
     if copy.state == BEHIND:
         return DAMAGED if seconds >= STALLED else BEHIND
-    return NEW if copy.state == GOOD and is_written and seconds < PROBATION else copy.state
+    is_on_probation = is_written and seconds < PROBATION and not copy.is_proven
+    return NEW if copy.state == GOOD and is_on_probation else copy.state
 
 
 class CopyWatch:
@@ -296,12 +298,14 @@ class CopyWatch:
 
     def __init__(self, session: Session):
         self._session = session
+        self._proofs = CopyProofs(session)
         self._history = CopyHistory()
 
     def poll(self, look: Look) -> Copies:
         """Read the copies, and judge them together with the earlier polls."""
         uptimes = {view.id: int(view.uptime or 0) for view in look.answering}
-        return self._history.judged(read_copies(self._session, look), uptimes, time.monotonic())
+        copies = self._proofs.judged(read_copies(self._session, look))
+        return self._history.judged(copies, uptimes, time.monotonic())
 
 
 _watches: WeakKeyDictionary[Session, CopyWatch] = WeakKeyDictionary()

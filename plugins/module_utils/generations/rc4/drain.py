@@ -96,9 +96,7 @@ def _activate(session: Session, name: str, balancer: PlaceInBalancer | None) -> 
     if not process.answers:
         process.change_service({"launcher": "armed", "state": "restarted", "report": False})
     settling.wait_for_seats(session, [name])
-    settling.wait_for_slices(session, slices)
-    if not Seats(session.last).vacant:
-        settling.wait_for_whole_copies(session)
+    settling.wait_after_start(session, name, slices)
     if balancer:
         balancer.wait_for_traffic()
     text = f"{name} is on duty again, as {Seats(session.last).ids.get(name)}."

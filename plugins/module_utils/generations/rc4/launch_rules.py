@@ -10,6 +10,9 @@
    found a second cluster.
 3. A joiner without a seat is ended in time, and each failure makes the next start wait longer.
 4. Nothing starts while a playbook holds the launcher.
+
+A joiner that gets a damaged copy of a partition is ended at once, if the cluster survives that.
+Within seconds Aether may make it the owner, and the good copies then follow the damaged one.
 """
 
 from __future__ import annotations
@@ -26,6 +29,7 @@ PRESENT = ("Member", "Suspect", "Departing")  # states of a process that is not 
 
 # Seconds
 SEAT_WITHIN = 180.0
+COPIES_WITHIN = 180.0  # after its seat, a joiner gets its copies
 FIRST_BACKOFF = 10.0
 LONGEST_BACKOFF = 300.0
 
@@ -133,3 +137,9 @@ def backoff(failures: int) -> float:
 
 def has_seat(node_id: str, reports: Collection[Report]) -> bool:
     return any(node_id in report.voters for report in reports)
+
+
+def survives_end_of(node_id: str, reports: Collection[Report]) -> bool:
+    """Tell whether the other voters that answer are a majority with a quorum."""
+    others = [r for r in reports if r.id != node_id and r.has_quorum and r.id in r.voters]
+    return bool(others) and len(others) >= majority(max(len(other.voters) for other in others))

@@ -18,9 +18,9 @@ from collections.abc import Iterator, Sequence
 from ...cluster.plan import Step, Want
 from .seats import Seats
 
-NO_RESERVE = (
-    "Between the stop of {node} and the change to {seats} seats, which follows at once, the cluster"
-    " may not survive another loss."
+STOPS_AND_SHRINKS = (
+    "{name} stops, and the cluster shrinks to {seats} seats at once. In between, it may not survive"
+    " another loss."
 )
 
 
@@ -105,21 +105,15 @@ class LiveChange:
         for name in leaving:
             members = [member for member in members if member != name]
             seats = _seats_for(members)
-            shrinks = f", and the cluster shrinks to {seats} seats" if seats == len(members) else ""
-            yield Step(name, "stop", tuple(members), f"{name} stops{shrinks}.", seats=seats)
+            reason = f"{name} stops."
+            if seats == len(members):
+                reason = STOPS_AND_SHRINKS.format(name=name, seats=seats)
+            yield Step(name, "stop", tuple(members), reason, seats=seats)
 
     def _resize(self, members: Sequence[str], size: int) -> Step:
         name = next(name for name in members if name not in self.want.remove)
         reason = f"The cluster changes to {size} seats. {name} asks for that, and keeps running."
         return Step(name, "join", tuple(members), reason, seats=size, only_resizes=True)
-
-
-def reserve_notes(steps: Sequence[Step]) -> list[str]:
-    return [
-        NO_RESERVE.format(node=step.node, seats=step.seats)
-        for step in steps
-        if step.action == "stop" and step.seats and step.seats == len(step.peers)
-    ]
 
 
 def _seats_for(members: Sequence[str]) -> int:

@@ -210,9 +210,7 @@ class NodeChange:
                 error.message += self.roll_back()
             raise
         if not step.all_stopped:  # else the state is not restored yet
-            settling.wait_for_slices(session, slices)
-            if not Seats(session.last).vacant:  # else a later step brings the missing copies
-                settling.wait_for_whole_copies(session)
+            settling.wait_after_start(session, self.name, slices)
         return f"{self.name} is a member as {Seats(session.last).ids.get(self.name)}."
 
     def launch(self) -> None:

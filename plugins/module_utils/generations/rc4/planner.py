@@ -31,7 +31,7 @@ from ...cluster.refusals import (
 from ...cluster.situation import Situation
 from .ids import fresh_number, id_of, name_in
 from .launch_rules import FOUNDERS
-from .live_change import LiveChange, growth_steps, reserve_notes
+from .live_change import LiveChange, growth_steps
 from .node import Node
 from .refusals import refusal
 from .seats import Seats
@@ -218,8 +218,11 @@ class Planner:
         steps = LiveChange(seats, want, joiners, restarts).steps()
         if steps and want.without_adapter:
             refuse([refusal("no_adapter", ", ".join(want.without_adapter))])
-        refuse(wrong_hosts(cluster, steps))
-        notes = reserve_notes(steps)
+        # Any member may lead when a node with a new name or address joins, so each must list it.
+        is_new = want.change == "replace" or not set(joiners) <= {*voting, *want.admitted}
+        admitting = [Step(name, "admit") for name in seats.seated if is_new and steps]
+        refuse(wrong_hosts(cluster, [*steps, *admitting]))
+        notes = []
         if cluster.restarted:
             notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
         if cluster.left_out:

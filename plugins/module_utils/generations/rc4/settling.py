@@ -82,6 +82,16 @@ def _lacking_instances(look: Look, artifacts: Collection[str]) -> Iterator[str]:
             yield artifact
 
 
+def wait_after_start(session: Session, name: str, artifacts: Collection[str]) -> None:
+    """Wait for the slices and copies of a member that has its seat. Raises AetherError."""
+    wait_for_slices(session, artifacts)
+    seats = Seats(session.last)
+    if any(seats.name(voter) != name for voter in seats.vacant):
+        return  # a later start brings the missing copies
+    wait_for_whole_copies(session)
+    wait_for_seats(session, [name])  # its launcher may have ended it because of a damaged copy
+
+
 def wait_for_whole_copies(session: Session) -> None:
     """Wait until each partition has its copies, and restart a member whose copy is damaged.
 

@@ -60,7 +60,8 @@ def run(params: Options, session: Session) -> Data:
         scaling.advice = "The playbook continues, and looks at the counts again at its end."
     with failing_with(scaling.result):
         if not leaving:
-            scaling.lower_where_easy(plan.to_lower(above=members), [])
+            lowers_all = params["has_shrunk"] and session.dialect.FLOOR.counts_drift
+            scaling.lower_where_easy(plan.to_lower(above=0 if lowers_all else members), [])
             scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
             # A count that was only fitted to fewer members stays the autoscaler's.
             scaling.hold(plan.ruled.counts if session.dialect.FLOOR.counts_drift else plan.counts)

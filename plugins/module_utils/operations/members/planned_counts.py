@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from ...basics.errors import AetherError
 from ...cluster.count_rule import CountRule, RuledCounts, describe_changes
@@ -29,6 +29,7 @@ class PlannedCounts:
     last: Mapping[str, int]  # set when no drain needs the room any more
     running: Mapping[str, int]
     most_instances: int = 0  # as in Step
+    fitted: Mapping[str, int] = field(default_factory=dict)  # to the members that a removal leaves
 
     def with_room(
         self, look: Look, want: Want, steps: Sequence[Step], hosts: Sequence[Host]
@@ -74,12 +75,13 @@ class PlannedCounts:
 
     def during_steps(self, look: Look) -> Look:
         """Return the look with the counts that the steps have to keep, or to restore."""
-        if not self.first:
+        counts = self.first or self.fitted
+        if not counts:
             return look
         views = []
         for view in look.views:
-            targets = {a: self.first.get(a, count) for a, count in view.targets.items()}
-            minimums = {a: min(n, self.first.get(a, n)) for a, n in view.minimums.items()}
+            targets = {a: counts.get(a, count) for a, count in view.targets.items()}
+            minimums = {a: min(n, counts.get(a, n)) for a, n in view.minimums.items()}
             views.append(replace(view, targets=targets, minimums=minimums))
         return replace(look, views=tuple(views))
 
@@ -98,18 +100,21 @@ def planned_counts(
     except AetherError as error:  # a cluster that needs a repair may not show its blueprints
         note = f"The instance counts are only known at the end: {error.message}"
         plan = CountPlan(RuledCounts(notes=[note] if rule else []))
-    first = plan.to_lower() if want.remove and steps else {}
+    lowered = plan.to_lower() if want.remove and steps else {}
+    # Aether 1.0.0-rc4 would unload from members that stay, so there the counts fall at the end.
+    falls_at_end = any(step.seats for step in steps)
+    first = {} if falls_at_end else lowered
     on_duty = staying & look.layout.on_duty.union(step.node for step in steps)
     last = plan.to_raise(len(on_duty))
     if not first:
-        last.update(plan.to_lower(above=len(staying)))
+        last.update(lowered or plan.to_lower(above=len(staying)))
     ruled = _only_warning(plan.ruled) if want.change == "replace" or want.recover else plan.ruled
     if unheld := {a: count for a, count in plan.own.items() if count == plan.running[a]}:
         last.update(unheld)
         names = some(sorted(map(short, unheld)))
         note = f"At the end, the count of {names} becomes the minimum for Aether's autoscaler."
         ruled = replace(ruled, notes=[*ruled.notes, note])
-    return PlannedCounts(ruled, first, last, plan.running)
+    return PlannedCounts(ruled, first, last, plan.running, fitted=lowered)
 
 
 def _only_warning(ruled: RuledCounts) -> RuledCounts:

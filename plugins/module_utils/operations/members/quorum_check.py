@@ -156,11 +156,22 @@ def make_whole(session: Session, timeout: float) -> str:
         if short.has_lasted(given_up(look), GIVEN_UP_AFTER) and not said:
             said.extend(session.generation.members.start_missing(session, look))
         moving = unsettled_line(look)
-        return not moving, moving or "All slices are active."
+        return not moving or _has_no_room_left(look), moving or "All slices are active."
 
     seconds = 0.0 if session.check_mode else timeout
     last = session.wait(poll, seconds, stable_for=0.4, purpose=SETTLING).last
     return " ".join([*said, last])
+
+
+def _has_no_room_left(look: Look) -> bool:
+    """Tell whether each slice that lacks an instance already has an active one on every member."""
+    layout = look.layout
+    lacking = [artifact for artifact in layout.targets if unsettled(look, [artifact])]
+    members = set(look.ids)
+    return bool(lacking) and all(
+        layout.targets[artifact] > len(members) and set(layout.active(artifact)) == members
+        for artifact in lacking
+    )
 
 
 def fail_if_removed(before: Look, now: Look) -> None:

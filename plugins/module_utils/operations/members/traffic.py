@@ -29,6 +29,7 @@ MOVES_COST = (
     "Each drain moves instances, which takes time. A move can fail a request or lose a message;"
     " the playbook switchover avoids moves."
 )
+PARTITIONS_MOVE = "Writes to entities, streams and topics can fail while their partitions move."
 UNDRAINED_COST = "Calls and messages to such a member can fail for some seconds."
 SWITCHED_OFF = (
     "Requests can fail while a member stops. To avoid that, set neither aether_graceful: false nor"
@@ -66,7 +67,8 @@ def effect_on_clients(
     lines = _about_drains(session, plan.steps, old_stops, hosts, has_keepers)
     if not has_keepers:
         return [*lines, NO_KEEPERS]
-    return [*lines, *_about_health_checks(session, stopping), MOVES_COST]
+    cost = PARTITIONS_MOVE if plan.steps[0].seats else MOVES_COST
+    return [*lines, *_about_health_checks(session, stopping), cost]
 
 
 def _plain_stops(steps: Sequence[Step], hosts: Sequence[Host]) -> dict[str, bool]:

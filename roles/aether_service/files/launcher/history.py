@@ -21,7 +21,7 @@ FOLDERS_OF_IDS = ("storage/ids", "storage/stream-segments")
 
 class History:
     def __init__(self, folder: Path):
-        self._folder = folder
+        self.folder = folder
         noted = read_json(str(folder / LAUNCHES))
         self.failures: int = noted.get("failures", 0)  # starts since the last seat
         self.invited_at: float = noted.get("invited_at", 0.0)
@@ -31,7 +31,7 @@ class History:
         self.superseded: str = noted.get("superseded", "")  # an id whose folders are of no use
 
     def used_ids(self) -> list[str]:
-        return read_text(str(self._folder / USED_IDS)).split()
+        return read_text(str(self.folder / USED_IDS)).split()
 
     def accept(self, invited_at: float) -> bool:
         """Tell whether this invitation is new. Then earlier failures no longer count."""
@@ -46,14 +46,14 @@ class History:
         """Delete the folders of the last process but one. Those of a previous cluster stay."""
         if self.superseded:
             for folder in FOLDERS_OF_IDS:
-                shutil.rmtree(self._folder / folder / self.superseded, ignore_errors=True)
+                shutil.rmtree(self.folder / folder / self.superseded, ignore_errors=True)
         last = "".join(self.used_ids()[-1:])
         self.superseded = last if last in ids_of_cluster else ""
 
     def note_start(self, launch: Launch, is_supervised: bool) -> None:
         """Note the id before its process starts, so that no later start can use it."""
         for name in ("state", "data"):
-            folder = self._folder / "storage/ids" / launch.node_id / name
+            folder = self.folder / "storage/ids" / launch.node_id / name
             folder.mkdir(parents=True, exist_ok=True)
         self._write(USED_IDS, "\n".join([*self.used_ids(), launch.node_id, ""]))
         self.failures += 1
@@ -66,10 +66,14 @@ class History:
         self.has_had_seat = True
         self._save()
 
+    def note_failures(self, count: int) -> None:
+        self.failures = count
+        self._save()
+
     def _save(self) -> None:
-        noted = {name: value for name, value in vars(self).items() if not name.startswith("_")}
+        noted = {name: value for name, value in vars(self).items() if name != "folder"}
         self._write(LAUNCHES, json.dumps(noted))
 
     def _write(self, name: str, text: str) -> None:
-        with replacing(self._folder / name) as file:
+        with replacing(self.folder / name) as file:
             file.write(text.encode())
