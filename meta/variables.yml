@@ -176,7 +176,8 @@ full_restart:
     default: true
     description: >-
       Try the new JAR and configuration on an isolated, temporary node on each host. The playbooks
-      do that before a full restart stops any node, and before they replace a member of 1.0.0-rc4.
+      do that before a full restart stops any node, and before a member of 1.0.0-rc4 restarts with
+      new files.
   aether_go_back:
     type: bool
     default: true

@@ -5,8 +5,8 @@
 # Add the hosts of the inventory that are not members yet. Every old member restarts with the new
 # peer list, because a node reads that list only when it starts.
 #
-# On 1.0.0-rc4, playbooks/form_anew.yml does a full restart instead of the steps on single hosts.
-# The playbook asks for a confirmation first.
+# On 1.0.0-rc4, no member restarts: the cluster opens two seats, and two new nodes take them.
+# plugins/module_utils/generations/rc4/live_change.py orders these steps.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.

@@ -10,9 +10,11 @@
 # 1. Check the inventory and the options.
 #      playbooks/check_inventory.yml
 # 2. Lock the cluster, ask every member, and plan the order of the steps, or refuse. Then install
-#    Aether where a node will start.
+#    Aether where a node will start. On 1.0.0-rc4, compile the admission adapter, and admit the new
+#    members.
 #      roles/aether_plan/tasks/for_playbook.yml
 #      roles/aether_plan/tasks/plan.yml
+#      roles/aether_plan/tasks/admission.yml
 # 3. Only for a replacement: stop the member on aether_old_host.
 #      playbooks/stop_old_member.yml
 # 4. Only for a full restart: stop all nodes, start them again, and restore the state.

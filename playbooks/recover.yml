@@ -20,8 +20,8 @@
 #      roles/aether_plan/tasks/confirm.yml
 # 4. Stop all nodes at once. No quorum check comes first, because the quorum is already lost.
 #      "Stop every node" in playbooks/form_anew.yml
-# 5. Start the nodes as a new cluster, with serial: 1 (on 1.0.0-rc4 all together), and restore the
-#    state.
+# 5. Start the nodes as a new cluster, with serial: 1 (on 1.0.0-rc4 the first three together), and
+#    restore the state.
 #      playbooks/form_anew.yml
 #      roles/aether_roll/tasks/step.yml
 # 6. Install or update the keepers, which save the cluster's state.

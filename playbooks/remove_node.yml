@@ -6,8 +6,8 @@
 # them out afterwards. If a host is lost for good, add -e aether_remove_dead=true. Such a host need
 # not be in the inventory. To delete the node's files from its host, add -e aether_purge=true.
 #
-# On 1.0.0-rc4, playbooks/form_anew.yml does a full restart instead of the steps on single hosts.
-# The playbook asks for a confirmation first.
+# On 1.0.0-rc4, no member restarts: two members stop, one after the other, and their seats close.
+# plugins/module_utils/generations/rc4/live_change.py orders these steps.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.

@@ -15,8 +15,8 @@ description:
     until the nodes notice the failure, which takes 18 seconds or more.
   - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_roll) carries out a host's step.
   - A refusal that often passes, such as a missing leader, is waited for up to 30 seconds.
-  - On Aether 1.0.0-rc4, V(start), V(replace) and V(restart) replace one member after the other, each under a fresh id. V(add), V(remove), V(upgrade)
-    and V(full_restart) bootstrap the cluster, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.
+  - On Aether 1.0.0-rc4, members join and leave by two while the cluster runs, and restart under fresh ids. V(upgrade) and V(full_restart)
+    bootstrap the cluster, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.
 options:
   change:
     description:

@@ -24,8 +24,8 @@ description:
     nowhere to go, and you need O(make_room=true).
   - The task refuses an unsafe drain. It then lists all reasons, each with the option that overrides
     it. If a drain cannot be finished, the task undoes it, and fails with the reason for each slice.
-  - The drained node keeps running. B(On Aether 1.0.0-rc4, however, a drain ends the node's process,
-    and cannot be undone.)
+  - The drained node keeps running. B(On Aether 1.0.0-rc4, however, a drain ends the node's process.)
+    There, O(state=active) starts a new one.
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
@@ -43,12 +43,11 @@ notes:
     O(intent_path). The next run finishes or undoes an interrupted drain, also on another
     controller, and reports that in RV(abandoned). For the hosts it needs the inventory, ssh and
     root, and must run on the controller.
-  - On Aether 1.0.0-rc4 a drain does not wait for the slices to run elsewhere. The playbook C(site)
-    starts the member again, under a fresh id.
-    The drain is refused while the cluster could not take the member back. V(active),
-    O(hold=false) and O(make_room=true) are refused there, V(settled) does nothing, and O(allow)
-    overrides only V(only_instance) and V(unhealthy). This is built from the sources of rc4, and not
-    yet run on a real node.
+  - On Aether 1.0.0-rc4, the task also changes the member's service. So it needs the member's host in
+    the inventory and root there, and must run on the controller, without C(async).
+  - On that version, the task is refused while a copy of an entity, a stream or a durable topic is
+    missing. The slices start elsewhere only after the node has ended. O(make_room), O(timeout) and
+    V(settled) have no effect, and O(allow) overrides only V(only_instance) and V(unhealthy).
 options:
   name:
     description: The id of the node, usually its host's name. Required unless O(state=settled).
@@ -99,12 +98,14 @@ options:
       - Whether the node is meant to stay drained until you put it back on duty.
       - Use V(false) if the drain is only one step of a play that puts the node back on duty later.
         If that play is interrupted, the next drain then puts the node back on duty.
+      - On 1.0.0-rc4, V(true) keeps the node stopped, even over a reboot. With V(false), it starts
+        again by itself after two minutes, and the leader keeps running until you restart it.
     type: bool
     default: true
   timeout:
     description:
       - Seconds to wait at each stage. The default is 30. With O(state=drained), it is 5 more for
-        each slice on the node. On 1.0.0-rc4, the default is 60.
+        each slice on the node.
     type: float
   intent_path:
     description:

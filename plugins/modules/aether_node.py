@@ -33,11 +33,10 @@ notes:
     a node, up to O(attempts) times.
   - If a member does not get in sync with a new configuration or Aether version, the task restores
     the previous one. If a new node does not get in sync, the task stops it again.
-  - On Aether 1.0.0-rc4, every start needs a fresh node id, so the task starts a node only with
-    O(step), which has that id. It reserves the id, ends the old process, starts the new one, and
-    waits until the cluster has closed the replacement. It cannot undo any of this. If the
-    replacement stays open, the task warns in the last step of a plan, and fails in any other. This
-    follows the sources of rc4, and has not run on the hosts of a real cluster.
+  - On Aether 1.0.0-rc4, the task also checks the copies of entities, streams and durable topics
+    before a stop, and drains the node. A stopped node stays stopped, even over a reboot. A started
+    node gets a fresh id from its launcher, and the task waits for its seat, the slices and the
+    copies. If a copy is damaged, the task restarts the member that has it.
 options:
   name:
     description: >-
@@ -62,7 +61,7 @@ options:
       - Seconds to wait after each start, or until O(state) is reached. The time that the task
         spends waiting for other members counts neither here nor for the task keyword C(timeout).
       - The default is 60 for a member to get in sync, 30 for V(absent), and 20 for V(connected). On
-        1.0.0-rc4, a started node has 120 seconds to become a member.
+        1.0.0-rc4, a started node has at least 150 seconds to become a member.
     type: float
   earlier:
     description: For O(state=connected), the members that were started before.

@@ -22,7 +22,7 @@
     - name: Refuse Aether 1.0.0-rc4
       ansible.builtin.assert:
         that: cluster.api != 'rc4'
-        fail_msg: A drain cannot be undone on 1.0.0-rc4. Use full_restart -e aether_reboot=always.
+        fail_msg: This play is for the April builds. On 1.0.0-rc4, use rolling_reboot.
         quiet: true
 
     - name: Update the packages

@@ -240,7 +240,7 @@ argument_specs:
         default: 60
         description: >-
           Seconds to wait for a started node to become a member that is in sync. On 1.0.0-rc4, the
-          default is 120.
+          playbooks wait at least 150.
       aether_purge:
         type: bool
         default: false
