@@ -6,11 +6,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _aether_rehearsal
-short_description: Private - try a JAR with three nodes on one host
+short_description: Private - try a JAR with temporary nodes on one host
 description:
   - Starts three nodes of a JAR on the host, and does with them what the playbooks do with a
     cluster.
     It forms one, reads, writes, changes a member, does a full restart and restores the state.
+  - On 1.0.0-rc4 it also grows the cluster to five nodes, shrinks it, and reads records back.
   - The nodes run as those of M(pragmatica.aether._aether_scratch) do. They reach no member and no
     database, and systemd removes them and the JAR also if this task is killed.
   - The task only reports. The playbook C(rehearse) fails if C(not_good) is not empty.
@@ -27,6 +28,10 @@ options:
     description: The nodes, as for M(pragmatica.aether._aether_scratch), in JSON. The action makes
       them.
     type: str
+  adapter:
+    description: The source of the admission adapter, for 1.0.0-rc4. The action sets it.
+    type: str
+    default: ""
   api:
     description: The API of the JAR. The action sets it.
     type: str
@@ -70,7 +75,7 @@ LONGEST = 3600.0  # seconds, after which systemd ends the nodes by itself
 ARGUMENT_SPEC = {
     **{name: {"type": "str", "no_log": True} for name in ("api_key", "cluster_secret", "nodes")},
     **options("path", jar=str, folder=str, directory="~/aether-support"),
-    **options(api=str),
+    **options(api=str, adapter=""),
 }
 
 

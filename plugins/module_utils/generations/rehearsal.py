@@ -15,21 +15,25 @@ from ..host.scratch import Runner
 from ..operations.rehearsal.cluster import ScratchCluster
 from ..operations.rehearsal.rows import rehearse
 from .alpha import rehearsal as alpha
-from .rc4 import rehearsal as rc4
+from .rc4.rehearsal import rows as rc4
+from .rc4.rehearsal.launcher import joining_step
 from .session import Session
 
 ROWS = {ALPHA: alpha.ROWS, RC4: rc4.ROWS}
+LAUNCHERS = {RC4: joining_step}
 
 
 def run(params: Options, runner: Runner, folder: str, say: Callable[[str], None]) -> Data:
     """``params`` and the result are those of _aether_rehearsal.
 
-    ``folder``: for the saved state. ``say``: gets a line for each step.
+    ``folder``: has the JAR, and gets the saved state. ``say``: gets a line for each step.
     """
     nodes = params["nodes"]
     connection = {name: params[name] for name in ("api", "api_key", "cluster_secret")}
     connection["endpoints"] = ["%(name)s=http://127.0.0.1:%(port)d" % node for node in nodes]
     with Session(connection, progress=say, folder=folder) as session:
         client = session.client = RecordingClient(session.endpoints, params["api_key"])
-        cluster = ScratchCluster(runner, nodes, session)
-        return rehearse(ROWS[session.generation.name], cluster, client)
+        generation = session.generation.name
+        launcher = LAUNCHERS.get(generation)
+        cluster = ScratchCluster(runner, nodes, session, launcher, params["adapter"])
+        return rehearse(ROWS[generation], cluster, client)

@@ -86,6 +86,9 @@ class Runner(Protocol):
     def outcome(self, node: Node, deadline: float, settle: float) -> Data:
         """What has become of its start."""
 
+    def run_command(self, command: Sequence[str]) -> tuple[int, str, str]:
+        """Run a program beside the nodes."""
+
 
 class Scratch:
     """Use it in a ``with``. ``name``: of the unit and its folder. ``seconds``: it ends after them.
@@ -116,6 +119,11 @@ class Scratch:
 
     def remove(self) -> None:
         self.module.run_command(["systemctl", "stop", self.unit])
+
+    def run_command(self, command: Sequence[str]) -> tuple[int, str, str]:
+        """Run a program on the host. Return its exit code, its output and its errors."""
+        code, output, errors = self.module.run_command(command)
+        return code, output, errors
 
     def start(self, node: Node) -> None:
         """``node``: see the option ``nodes`` of _aether_scratch. It may start again later."""

@@ -11,9 +11,11 @@ from secrets import token_hex
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
 from ..inventory.variables import Variables, value_of
+from .launcher import ADAPTER
 from .scratch_node import FIRST_PORT, ScratchNode
 
 NAMES = ("n1", "n2", "n3")
+JOINERS = ("n4", "n5")  # only 1.0.0-rc4 rehearses a growth
 USER = "nobody"  # a new host has no user for Aether
 QUICK = "-XX:TieredStopAtLevel=1"  # the nodes live too briefly to gain by more compiling
 # The nodes have a network of their own, in which every port is free.
@@ -25,6 +27,8 @@ class Rehearsal:
 
     def __init__(self, variables: Variables, api: str):
         self.variables, self.api = variables, api
+        self.has_adapter = api == "rc4"
+        self.names = (*NAMES, *JOINERS) if self.has_adapter else NAMES
         self.name = "aether-rehearsal-" + token_hex(4)
         self.folder = "/run/" + self.name
         self.api_key, self.secret = token_hex(16), token_hex(24)
@@ -44,7 +48,8 @@ class Rehearsal:
     def options(self) -> Data:
         """Of _aether_rehearsal."""
         return {
-            "nodes": [self._node(number) for number in range(len(NAMES))],
+            "nodes": [self._node(number) for number in range(len(self.names))],
+            "adapter": ADAPTER.read_text(encoding="utf-8") if self.has_adapter else "",
             "api": self.api,
             "api_key": self.api_key,
             "cluster_secret": self.secret,
@@ -53,7 +58,7 @@ class Rehearsal:
 
     def _node(self, number: int) -> Data:
         """Of the inventory it has only Java: no database, no key and no path of a member."""
-        name = NAMES[number]
+        name = self.names[number]
         own: Data = {
             **{"%s_port" % kind: port + number for kind, port in FIRST_PORTS.items()},
             "java": value_of("aether_java", self.variables),
@@ -69,7 +74,7 @@ class Rehearsal:
             "cluster_secret": self.secret,
             "api_keys": [{"name": "rehearsal", "key": self.api_key, "role": "ADMIN"}],
         }
-        entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(NAMES)]
+        entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(self.names)]
         step = MemberStep(name, "form", api=self.api, entries=tuple(entries))
         variables = {"aether_" + variable: value for variable, value in own.items()}
         node: Data = ScratchNode(variables, step).options()["nodes"][0]

@@ -28,34 +28,60 @@ from ..members import node as node_operation
 from ..members import quorum_check
 from ..members.plan_info import PASSING
 from ..members.steps import steps_for
-from ..session import Session
+from ..session import MemberHost, Session
 
 # Seconds
 START_TIMEOUT = 60.0
 STOP_TIMEOUT = 15.0
 WHOLE_TIMEOUT = 60.0
 PLAN_TIMEOUT = 120.0  # young members may need that long to notice a death
+FIRST_MEMBERS = 3
 STATES = {"join": "started", "stop": "stopped"}
 
 
 class ScratchCluster:
-    """``nodes``: as _aether_scratch takes them. Each start sets their id and their peer list.
+    """``available``: nodes as _aether_scratch takes them. Each start sets their id and peer list.
 
-    ``started``: the step with which each has started last. ``ids``: those of all processes so far.
-    ``outputs``: what processes wrote until they were stopped. ``state``: for the rows, what the
-    cluster showed when it was saved.
+    ``launcher``: returns how a joiner starts, where its host chooses that and not the plan.
+    ``adapter``: the source of the admission adapter, where the nodes need one.
+
+    ``nodes``: the members among them. ``started``: the step with which each has started last.
+    ``ids``: those of all processes so far. ``outputs``: what processes wrote until they were
+    stopped. ``state``: for the rows, what the cluster showed when it was saved.
     """
 
-    def __init__(self, runner: Runner, nodes: Sequence[Node], session: Session):
-        self.runner, self.session = runner, session
-        self.nodes = {node["name"]: node for node in nodes}
+    def __init__(
+        self,
+        runner: Runner,
+        available: Sequence[Node],
+        session: Session,
+        launcher: Callable[[ScratchCluster, str], Step] | None = None,
+        adapter: str = "",
+    ):
+        self.runner = runner
+        self.session = session
+        self.launcher = launcher
+        self.adapter = adapter
+        self.available = {node["name"]: node for node in available}
+        self.endpoints = tuple(session.endpoints)
         self.started: dict[str, Step] = {}
         self.ids: list[str] = []
         self.outputs: list[Data] = []
         self.state: Data = {}
         self._connection = session.params
         self._unstopped: set[str] = set()
+        self.set_members(list(self.available)[:FIRST_MEMBERS])
         session.on_host = self._on_host
+        if launcher:  # a step may restart another member, to cure a damaged copy
+            session.host_of_member = lambda _name: MemberHost(self._on_host, None)
+
+    def set_members(self, names: Sequence[str]) -> None:
+        """Do what an edit of the inventory does. No node starts or stops."""
+        session = self.session
+        self.nodes = {name: self.available[name] for name in names}
+        session.members = tuple(names)
+        endpoints = tuple(endpoint for endpoint in self.endpoints if endpoint.name in names)
+        session.endpoints = session.client.endpoints = endpoints
 
     def task(self, operation: Any, **options: Any) -> Data:
         """The result of an operation, as a task of a play gets it. Raises AetherError."""
@@ -65,10 +91,12 @@ class ScratchCluster:
 
     # --- as the plays do it
 
-    def plan(self, change: str, only: Sequence[str] = ()) -> tuple[Step, ...]:
+    def plan(
+        self, change: str, only: Sequence[str] = (), remove: Sequence[str] = ()
+    ) -> tuple[Step, ...]:
         """The steps, at least one. Raises AetherError (``refused``) otherwise."""
         members, plans = self.session.generation.members, list[Plan]()
-        want = Want(change, only=only, last_ids=self.ids)
+        want = Want(change, only=only, remove=remove, last_ids=self.ids)
 
         def poll() -> Polled:
             plan = members.order(self.session.look(), want)
@@ -79,13 +107,14 @@ class ScratchCluster:
         last = self.session.wait(poll, PLAN_TIMEOUT).last
         if not plans[-1].steps:
             raise AetherError("refused", last)
-        look, hosts = self.session.last, [self._host(name) for name in self.nodes]
+        look, hosts = self.session.last, [self.host(name) for name in self.nodes]
         return steps_for(members, plans[-1].steps, look, want, hosts)
 
-    def change(self, change: str, only: Sequence[str] = ()) -> str:
+    def change(self, change: str, only: Sequence[str] = (), remove: Sequence[str] = ()) -> str:
         """Plan it, carry it out, and wait until the cluster is complete. Returns how it is."""
-        for step in self.plan(change, only):
+        for step in self.plan(change, only, remove):
             self._carry_out(step, step.as_data())
+        self.set_members([name for name in self.nodes if name not in remove])
         return self.complete()
 
     def form(self) -> str:
@@ -114,28 +143,39 @@ class ScratchCluster:
         self.task(node_operation, name=step.node, state=state, step=planned, service={"step": step})
 
     def _on_host(self, _module: str, arguments: Mapping[str, Any]) -> Data:
-        """In the place of _aether_service."""
-        step, done = arguments["step"], {"changed": True, "changed_files": []}
-        self.stop(step.node)
+        """In the place of _aether_service. No node starts by itself, so none has to be held."""
+        if "state" not in arguments:
+            return {"changed": False, "changed_files": []}
+        name = arguments["step"].node if "step" in arguments else arguments["node_id"]
+        done = {"changed": True, "changed_files": []}
+        self.stop(name)
         if arguments["state"] == "stopped":
             return done
-        start = self.start(step)
+        start = self.start(self._step_to_start(name, arguments))
         if not start["running"]:
             text = "%s has ended with %s at its start. %s"
-            raise AetherError("exited", text % (step.node, start["exit_code"], last_words(start)))
+            raise AetherError("exited", text % (name, start["exit_code"], last_words(start)))
         return {**done, "start": start}
 
-    def _host(self, name: str) -> Host:
-        port = next(w for w in self.nodes[name]["command"] if w.startswith("--port="))
+    def _step_to_start(self, name: str, arguments: Mapping[str, Any]) -> Step:
+        if self.launcher is None:
+            planned: Step = arguments["step"]
+            return planned
+        if identity := arguments.get("identity"):
+            return Step(name, "form", node_id=identity["node_id"], entries=tuple(identity["peers"]))
+        return self.launcher(self, name)
+
+    def host(self, name: str) -> Host:
+        port = next(w for w in self.available[name]["command"] if w.startswith("--port="))
         socket = "127.0.0.1:" + port.partition("=")[2]
-        endpoint = str(self.session.endpoint_of(name))
+        endpoint = next(str(endpoint) for endpoint in self.endpoints if endpoint.name == name)
         return Host(name, name, endpoint, peer="%s:%s" % (name, socket), socket=socket)
 
     # --- single processes
 
     def start(self, step: Step, configured: Callable[[str], str] = str) -> Data:
         """How the node is when it has answered or ended. ``configured``: changes aether.toml."""
-        node, node_id = self.nodes[step.node], step.node_id or step.node
+        node, node_id = self.available[step.node], step.node_id or step.node
         peers = self.session.generation.node.peers(step)
         command = shlex.split(with_identity(shlex.join(node["command"]), node_id, peers))
         files = [
@@ -151,12 +191,15 @@ class ScratchCluster:
     def stop(self, name: str, patience: float = STOP_TIMEOUT) -> None:
         """With SIGKILL after ``patience`` seconds."""
         if name in self._unstopped:
-            self.runner.stop(self.nodes[name], patience)
+            self.runner.stop(self.available[name], patience)
             self._unstopped.remove(name)
             self.outputs.append({**self._now(name), "id": self.id_of(name)})
 
     def stop_all(self, patience: float = STOP_TIMEOUT) -> None:
-        self.session.client.ask_all(partial(self.stop, patience=patience), list(self.nodes))
+        self.session.client.ask_all(partial(self.stop, patience=patience), list(self.available))
+
+    def running(self) -> list[str]:
+        return [name for name in sorted(self._unstopped) if self._now(name)["running"]]
 
     def id_of(self, name: str) -> str:
         return self.started[name].node_id or name
@@ -168,4 +211,4 @@ class ScratchCluster:
         return code
 
     def _now(self, name: str) -> Data:
-        return self.runner.outcome(self.nodes[name], 0.0, 0.0)
+        return self.runner.outcome(self.available[name], 0.0, 0.0)

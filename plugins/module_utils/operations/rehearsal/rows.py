@@ -18,7 +18,7 @@ from .cluster import ScratchCluster
 
 Attempt = Callable[[ScratchCluster], str]
 
-GOOD, BAD, UNTRIED, ANSWER, UNKNOWN = "good", "bad", "not tried", "answer", "unknown"
+GOOD, BAD, UNTRIED = "good", "bad", "not tried"
 LINES_KEPT = 400  # of each end of what a process wrote
 # Row -> the plays that rely on it. All plays rely on a row that is not here.
 AFFECTS = {
@@ -30,11 +30,16 @@ AFFECTS = {
         "settings": "deploy, restore_state, full_restart",
         "validate instances": "deploy, scale_slices",
         "restart leader": "rolling_restart, upgrade, add_node, remove_node, replace_node",
-        "replace": "rolling_restart, replace_node",
-        "revive spent_id": "site for a member that is down, replace_node",
+        "unlisted": "remove_node, replace_node: a host that was removed could take a seat again",
+        "listed": "every change of members, and the return of a member after a crash",
+        "grow": "add_node, every playbook that forms more than three members",
+        "shrink": "remove_node",
+        "records copies_listed copies_leader copies_grow copies_shrink writable": (
+            "every change of members in a cluster with entities, streams or durable topics"
+        ),
         "save restore": "save_state, restore_state, keeper, every playbook that stops all nodes",
         "form_anew": "full_restart, recover, every other playbook that stops all nodes",
-        "halt after_halt": "site and recover after a lost majority",
+        "halt": "site and recover after a lost majority",
         "drain": "rolling_restart, your playbooks with aether_drain",
     }.items()
     for row in rows.split()
@@ -44,14 +49,13 @@ AFFECTS = {
 class Row(NamedTuple):
     """``attempt``: returns its evidence as a sentence, or raises one.
 
-    ``needs``: rows that must be good before. ``is_question``: the plays work with either answer.
+    ``needs``: rows that must be good before.
     """
 
     name: str
     text: str
     attempt: Attempt
     needs: tuple[str, ...] = ()
-    is_question: bool = False
 
 
 def expect(is_so: object, otherwise: str) -> None:
@@ -73,10 +77,9 @@ def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClie
         tried[row.name] = {
             "name": row.name,
             "text": row.text,
-            "question": row.is_question,
             "result": result,
             "evidence": evidence,
-            "affects": "" if row.is_question else AFFECTS.get(row.name, "every playbook"),
+            "affects": AFFECTS.get(row.name, "every playbook"),
             "seconds": round(time.monotonic() - began, 1),
         }
         cluster.session.say("Row %s: %s. %s" % (row.name, result, evidence))
@@ -88,34 +91,31 @@ def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClie
     return {
         "rows": Redactor(secrets).document(found),
         "table": Redactor(secrets).document(table(found)),
-        "not_good": [r["name"] for r in found if r["result"] != GOOD and not r["question"]],
+        "not_good": [r["name"] for r in found if r["result"] != GOOD],
         "record": Redactor(secrets).document(record),
     }
 
 
 def _attempt(row: Row, cluster: ScratchCluster) -> tuple[str, str]:
     """(result, evidence). An answer that nobody has foreseen must not cost the other rows."""
-    met, failed = (ANSWER, UNKNOWN) if row.is_question else (GOOD, BAD)
     try:
         evidence = row.attempt(cluster)
     except (AetherError, EndpointTrouble) as error:
-        return failed, str(error)
+        return BAD, str(error)
     except Exception as error:
-        return failed, "The collection has failed with %r." % error
-    return (met, evidence) if evidence else (failed, "There is no evidence.")
+        return BAD, "The collection has failed with %r." % error
+    return (GOOD, evidence) if evidence else (BAD, "There is no evidence.")
 
 
 def table(rows: Sequence[Data]) -> list[str]:
-    """What the plays rely on, then the questions. All but good rows show their evidence."""
+    """Return the lines of the table. All but good rows show their evidence."""
     lines, width = [], max(len(row["name"]) for row in rows)
-    for is_question, title in ((False, "what the playbooks rely on"), (True, "open question")):
-        part = [row for row in rows if row["question"] == is_question]
-        for row in [{"result": "result", "name": "row", "text": title}, *part] if part else ():
-            lines.append("%-9s  %-*s  %s" % (row["result"], width, row["name"], row["text"]))
-            if row["result"] != GOOD and "evidence" in row:
-                lines.append("%-9s  %-*s  -> %s" % ("", width, "", row["evidence"]))
-            if row["result"] == BAD:
-                lines.append("%-9s  %-*s  -> Affects: %s." % ("", width, "", row["affects"]))
+    for row in [{"result": "result", "name": "row", "text": "what the playbooks rely on"}, *rows]:
+        lines.append("%-9s  %-*s  %s" % (row["result"], width, row["name"], row["text"]))
+        if row["result"] != GOOD and "evidence" in row:
+            lines.append("%-9s  %-*s  -> %s" % ("", width, "", row["evidence"]))
+        if row["result"] == BAD:
+            lines.append("%-9s  %-*s  -> Affects: %s." % ("", width, "", row["affects"]))
     return lines
 
 

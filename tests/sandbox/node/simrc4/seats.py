@@ -25,6 +25,7 @@ MOST_VOTERS = 15
 def is_admitted(node: Node, peer: str) -> bool:
     is_known = peer in node.state.ever_voted or peer in node.settings.peers
     is_expected = is_known or admission.is_listed(peer, node.settings.members_file, node.disk)
+    is_expected = is_expected or node.switches.admits_anybody
     is_core = node.membership.role_of(peer) == "core"
     return is_expected and is_core and not _has_spent_address(node, peer)
 

@@ -50,6 +50,8 @@ class Switches:
     never_halts: bool = False
     never_swaps: bool = False  # a joiner gets no seat
     has_admission_hook: bool = True  # False: the adapter does not compile against the JAR
+    admits_anybody: bool = False  # the adapter is not asked
+    forgets_records: bool = False  # a partition with a new owner reads as empty
     drain_never_ends: bool = False
     forwards_own_status: bool = False  # the leader answers /nodes/status/{id} for all
     accepts_few_instances: bool = False

@@ -8,6 +8,7 @@ import json
 import shlex
 import time
 from base64 import b64decode
+from pathlib import Path
 from unittest import mock
 from urllib.parse import urlsplit
 
@@ -17,6 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.recording im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import rehearsal
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal.rows import Row
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.rehearsal import Rehearsal
+from simrc4.disk import LayeredDisk
 from simrc4.world import World
 from support.plays.rc4_plays import environment_of
 
@@ -28,6 +30,16 @@ class Nodes:
 
     def __init__(self, world):
         self.world = world
+        world.disks.default_factory = LayeredDisk  # the adapter and the list are real files
+
+    def run_command(self, command):
+        """Stand in for the compiler."""
+        if "--list-modules" in command:
+            return 0, "jdk.compiler@25", ""
+        if not self.world.switches.has_admission_hook:
+            return 1, "", "OwnHosts.java:9: error: cannot find symbol"
+        Path(command[command.index("-d") + 1], "OwnHosts.class").write_bytes(b"compiled")
+        return 0, "", ""
 
     def start(self, node):
         environment = environment_of("\n".join(node["properties"]))
@@ -61,10 +73,17 @@ class Nodes:
 
 
 @pytest.fixture
-def rehearse(tmp_path):
+def options(tmp_path):
+    planned = Rehearsal({}, "rc4")
+    planned.folder = str(tmp_path)
+    return planned.options()
+
+
+@pytest.fixture
+def rehearse(tmp_path, options):
     def run(**switches):
         world = World(**switches)
-        nodes, options = Nodes(world), Rehearsal({}, "rc4").options()
+        nodes = Nodes(world)
         with (
             mock.patch.multiple(time, time=lambda: world.now, monotonic=lambda: world.now),
             mock.patch.object(time, "sleep", lambda seconds: world.advance(max(seconds, 5))),
@@ -73,7 +92,7 @@ def rehearse(tmp_path):
         ):
             result = rehearsal.run(options, nodes, str(tmp_path), [].append)
         assert world.running == {}
-        return {**result, "options": options, "by_name": {r["name"]: r for r in result["rows"]}}
+        return {**result, "by_name": {r["name"]: r for r in result["rows"]}}
 
     return run
 
@@ -82,83 +101,70 @@ def one_by_one(client, question, endpoints=None):
     return [question(endpoint) for endpoint in endpoints or client.endpoints]
 
 
-def answers(result):
-    questions = [row for row in result["rows"] if row["question"]]
-    return {row["name"]: row["evidence"].partition(":")[0] for row in questions}
-
-
-LIKELIER = {
-    "open_without_app_port": "No",
-    "open_with_public_app": "Yes",
-    "config_shows_file": "No",
-    "second_replacement": "No",
-    "has_replace": "Yes",
-    "leader_in_lifecycle": "No",
-    "address_reusable": "Yes",
-    "founder_retires": "No",
-    "remembers_dead": "Yes",
-}
-
-
-def test_the_simulated_node_does_all_that_the_plays_rely_on(rehearse):
+def test_the_simulated_node_does_all_that_the_plays_rely_on(rehearse, options):
     result = rehearse()
     assert result["not_good"] == [], "\n".join(result["table"])
-    assert answers(result) == LIKELIER
     assert all(row["evidence"] for row in result["rows"])
-    written = [e for e in result["record"]["exchanges"]["replace"] if e["method"] == "POST"]
-    assert [(e["status"], e["path"].split("/")[-2]) for e in written] == [
-        (200, "replace"),
-        (200, "drain"),
-    ]
-    assert {p["exit_code"] for p in result["record"]["processes"]} >= {2, 65, 78}
-    options = result.pop("options")
+    exchanges = result["record"]["exchanges"]
+    for row, count in (("grow", 5), ("shrink", 3)):
+        scales = [e["body"] for e in exchanges[row] if e["path"].endswith("/cluster/scale")]
+        assert [body["count"] for body in scales] == [count]
+    processes = result["record"]["processes"]
+    assert {process["exit_code"] for process in processes} >= {2, 65}
+    assert len({process["id"] for process in processes}) == len(processes)
     assert not any(options[n] in json.dumps(result) for n in ("api_key", "cluster_secret"))
 
 
 @pytest.mark.parametrize(
-    ("switch", "rows"),
+    ("switch", "row"),
     [
-        ("ignores_bad_config", ["broken_file"]),
-        ("forms_with_majority", ["needs_all"]),
-        ("ignores_keys", ["keys"]),
-        ("forgets_thresholds", ["threshold"]),
-        ("no_derived_key", ["derived_key"]),
-        ("accepts_few_instances", ["instances"]),
-        ("never_halts", ["halt"]),
-        ("drain_never_ends", ["drain"]),
-        ("accepts_returning_id", ["spent_id"]),
+        ("ignores_bad_config", "broken_file"),
+        ("ignores_keys", "keys"),
+        ("forgets_thresholds", "threshold"),
+        ("no_derived_key", "derived_key"),
+        ("accepts_few_instances", "instances"),
+        ("never_halts", "halt"),
+        ("drain_never_ends", "drain"),
+        ("admits_anybody", "unlisted"),
     ],
 )
-def test_one_other_behaviour_fails_exactly_its_row(rehearse, switch, rows):
+def test_one_other_behaviour_fails_exactly_its_row(rehearse, switch, row):
     result = rehearse(**{switch: True})
-    assert result["not_good"] == rows, "\n".join(result["table"])
-    assert sum("-> Affects: " in line for line in result["table"]) == len(rows)
+    assert result["not_good"] == [row], "\n".join(result["table"])
+    assert sum("-> Affects: " in line for line in result["table"]) == 1
 
 
-def test_the_other_answers_to_open_questions_fail_no_row(rehearse):
-    other = dict.fromkeys(["open_without_app_port", "leader_in_lifecycle", "founder_retires"], True)
-    result = rehearse(**other, remembers_dead=False, reads_management_mode=True, keeps_surplus=True)
-    assert result["not_good"] == [], "\n".join(result["table"])
-    assert answers(result) == {
-        **LIKELIER,
-        **dict.fromkeys([*other, "second_replacement"], "Yes"),
-        **dict.fromkeys(["remembers_dead", "open_with_public_app"], "No"),
-    }
+def results(result, wanted):
+    return [row["name"] for row in result["rows"] if row["result"] == wanted]
 
 
-@pytest.mark.parametrize(
-    ("question", "more"), [("has_replace", ["drain"]), ("address_reusable", [])]
-)
-def test_an_answer_tells_why_no_member_can_be_replaced(rehearse, question, more):
-    result = rehearse(**{question: False})
-    assert answers(result)[question] in ("No", "Probably not")
-    assert result["not_good"] == ["replace", "revive", *more], "\n".join(result["table"])
+def test_lost_records_fail_only_the_rows_of_the_copies(rehearse):
+    result = rehearse(forgets_records=True)
+    assert "lacks 5 of 5 records" in result["by_name"]["copies_shrink"]["evidence"]
+    assert all(name.startswith("copies_") for name in results(result, "bad"))
 
 
-def test_nodes_that_never_answer_make_no_row_good(rehearse):
-    result = rehearse(hang=True)
-    assert [row["name"] for row in result["rows"] if row["result"] == "good"] == ["broken_file"]
-    assert "answer" not in {row["result"] for row in result["rows"]}
+def test_a_jar_that_gives_no_seat_is_not_changed_further(rehearse):
+    result = rehearse(never_swaps=True)
+    assert results(result, "bad") == ["listed"], "\n".join(result["table"])
+    assert {"leader", "grow", "shrink"} <= set(results(result, "not tried"))
+
+
+def test_a_jar_that_the_adapter_does_not_fit_forms_no_cluster(rehearse):
+    result = rehearse(has_admission_hook=False)
+    assert results(result, "bad") == ["adapter"]
+    assert "cannot find symbol" in result["by_name"]["adapter"]["evidence"]
+    assert "form" in results(result, "not tried")
+
+
+def test_nodes_that_never_answer_make_no_row_of_a_cluster_good(rehearse):
+    assert results(rehearse(hang=True), "good") == ["adapter", "broken_file"]
+
+
+def test_april_gets_three_nodes_and_no_adapter():
+    options = Rehearsal({}, "v1").options()
+    assert [node["name"] for node in options["nodes"]] == ["n1", "n2", "n3"]
+    assert not options["adapter"]
 
 
 def test_a_row_without_evidence_or_with_a_crash_is_bad(rehearse):
@@ -167,10 +173,8 @@ def test_a_row_without_evidence_or_with_a_crash_is_bad(rehearse):
         assert rehearse()["not_good"] == ["silent", "crash"]
 
 
-def test_a_node_that_cannot_start_shows_its_last_words(rehearse):
-    options = Rehearsal({}, "rc4").options()
+def test_a_node_that_cannot_start_shows_its_last_words(rehearse, options):
     options["nodes"][0]["files"][0]["content"] = "[broken"
-    with mock.patch.object(Rehearsal, "options", return_value=options):
-        form = rehearse()["by_name"]["form"]
+    form = rehearse()["by_name"]["form"]
     assert form["result"] == "bad" and "n1 has ended with 65" in form["evidence"]
     assert "refusing to start" in form["evidence"]
