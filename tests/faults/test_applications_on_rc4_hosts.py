@@ -34,11 +34,12 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
             lab.play(play)
 
         lab.pool.kill("n3")
-        lab.pool.boot("n3")
+        lab.boot("n3")  # with its service stopped
         assert "The host of n3 is up" in lab.play("status").text
         lab.pool.kill("n2")
         lab.wait(lambda: not lab.runs("n1"), "the last node to halt")
-        lab.pool.boot("n2")
+        lab.pool.exec("n1", "systemctl", "stop", "aether")  # or its launcher forms a new cluster
+        lab.boot("n2")
         assert "The cluster has halted" in lab.play("status").text
         assert "The support bundle is" in lab.play("support_bundle").text
         assert not any(map(lab.runs, THREE))

@@ -33,6 +33,7 @@ NO_FILTER = (
     "n1, n2, n3: the packet filter is missing or was changed, so strangers may reach the management"
     " port and the cluster ports"
 )
+NO_ADAPTER = "n1, n2, n3: the node runs without the admission adapter, as release 0"
 UNHELD = "Aether's autoscaler may lower the count of cart"  # only on the April builds
 
 
@@ -159,21 +160,54 @@ def test_a_recent_cluster_shows_no_drift_and_its_state_is_restored(tmp_path, com
 
         lab.more = {}
         left_to_site = [NO_FILTER, UNHELD] if generation == "april" else [NO_FILTER]
+        left_to_restart = [] if generation == "april" else [NO_ADAPTER]
         for play in ("status", "site"):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
             assert not re.search(r"not_applied|not compared", shown), shown
-            assert findings(shown) == (left_to_site if play == "status" else []), shown
+            expected = left_to_restart + (left_to_site if play == "status" else [])
+            assert sorted(findings(shown)) == sorted(expected), shown
         lab.play("undeploy", THREE, given={"aether_blueprint": "org.example:shop:1.0.0"})
         lab.play("restore_state", THREE, given=state)
         assert lab.serves(THREE)
         assert [lab.started(host) for host in THREE] == before
 
+        if generation == "rc4":  # no_adapter stands for all that the conversion changes
+            lab.play("full_restart", THREE)
         lab.pool.exec("n2", "chmod", "0644", "/etc/aether/aether.env")
         assert findings(lab.play("status", THREE, aether_stop_timeout=50).text) == [
             "n1, n2, n3: the unit differs from the inventory in TimeoutStopSec",
             "n2: /etc/aether/aether",
         ]
+
+
+def test_one_full_restart_converts_a_cluster_of_rc4_that_0_15_0_has_installed(tmp_path):
+    five = [*THREE, "n4", "n5"]
+    with Rc4Lab("t-0-15-0", five, tmp_path) as lab, lab.watched() as witness:
+        lab.more = former_release(tmp_path / "previous", "22aefdef")
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        before = [lab.started(host) for host in THREE]
+
+        lab.more = {}
+        status = lab.play("status", THREE)
+        assert "3 of 3 healthy" in status.text and findings(status.text) == [NO_ADAPTER]
+        assert status.commands == [["full_restart"]]
+        lab.play("site", THREE)
+        drain = lab.play_of([{"pragmatica.aether.aether_drain": {"name": "n2"}}], "n2")
+        changes = {"add_node": five, "rolling_restart": THREE, "rolling_reboot": THREE}
+        for play, hosts in {**changes, drain: THREE}.items():
+            refused = lab.play(play, hosts, ok=False)
+            assert "[no_adapter]" in refused.text and "full_restart" in refused.text, refused.tail()
+        assert [lab.started(host) for host in THREE] == before
+        assert lab.is_cluster(THREE) and not any(map(lab.enabled, THREE))
+
+        with witness.excusing("full_restart"):
+            lab.play("full_restart", THREE)
+        assert lab.is_cluster(THREE) and lab.serves(THREE)
+        assert "Needs attention" not in lab.play("status", THREE).text
+        lab.crash("n3")
+        lab.wait_for_successor("n3", "n3-2", THREE)
 
 
 def test_certificates_that_0_8_0_has_issued_are_no_drift(tmp_path):

@@ -206,7 +206,7 @@ def test_switchover(tmp_path):
 
 
 def test_on_rc4(tmp_path):
-    lab = Rc4Lab("t-gate-rc4", THREE, tmp_path, founder_retires=True)
+    lab = Rc4Lab("t-gate-rc4", THREE, tmp_path)
     with with_files(lab, 3), behind_a_gate(lab):
         lab.variables["aether_keeper"] = False
         for name in ("site", "deploy", "rolling_restart", "full_restart"):

@@ -15,18 +15,17 @@ from habits import keeps
 from lab_rc4 import Rc4Lab
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
-# To the open questions of docs/product-rc4.md 11, and which of two plays then needs a downtime.
+# To the open questions of docs/product-rc4.md 11.
 ANSWERS = {
-    "likelier": ({}, ["rolling_restart"]),
-    "kinder": (
-        {"founder_retires": True, "leader_in_lifecycle": True, "open_without_app_port": True},
-        [],
-    ),
-    "harsher": (
-        {"has_replace": False, "address_reusable": False, "remembers_dead": False},
-        ["site", "rolling_restart"],
-    ),
+    "likelier": {},
+    "kinder": {"leader_in_lifecycle": True, "open_without_app_port": True},
+    "harsher": {"remembers_dead": False},
 }
+
+
+def changes_while_running(lab, play, hosts, members, **given):
+    assert "There is a downtime" not in lab.play(play, hosts, given=given).text
+    assert lab.is_cluster(members) and lab.serves(members)
 
 
 def forms_anew(lab, witness, play, hosts, members, **given):
@@ -41,22 +40,16 @@ def kill(process):
 
 @pytest.mark.parametrize("answers", ANSWERS)
 def test_the_life_of_a_cluster(tmp_path, answers):
-    switches, refused = ANSWERS[answers]
-    with Rc4Lab("t-life", FIVE, tmp_path, **switches) as lab, lab.watched() as witness:
+    with Rc4Lab("t-life", FIVE, tmp_path, **ANSWERS[answers]) as lab, lab.watched() as witness:
         lab.play("site", THREE)
         lab.release_shop(THREE)
-        forms_anew(lab, witness, "add_node", FIVE, FIVE)
+        changes_while_running(lab, "add_node", FIVE, FIVE)
         assert lab.play("site").changes == []
 
         lab.pool.kill("n2")
-        lab.pool.boot("n2")
-        assert not lab.runs("n2")
-        for play in ("site", "rolling_restart"):
-            result = lab.play(play, ok=play not in refused)
-            if play in refused:
-                assert "full_restart" in result.text
-                forms_anew(lab, witness, "full_restart", FIVE, FIVE)
-            assert lab.is_cluster(FIVE) and lab.serves(FIVE)
+        lab.power_on("n2")
+        lab.wait_for_successor("n2", "n2-1", FIVE)
+        changes_while_running(lab, "rolling_restart", FIVE, FIVE)
 
         lab.wait(lambda: all(keeps(lab, host) for host in FIVE), "the keepers to save the state")
         with witness.excusing("the network is cut"):
@@ -64,12 +57,11 @@ def test_the_life_of_a_cluster(tmp_path, answers):
                 lab.pool.isolate(host)
             lab.wait(lambda: not any(map(lab.runs, FIVE)), "all nodes to halt")
         lab.pool.heal()
+        lab.wait(lambda: lab.is_cluster(FIVE) and lab.serves(FIVE), "a new cluster", 180)
         lab.play("site", aether_yes=False)
-        assert lab.is_cluster(FIVE) and lab.serves(FIVE)
 
-        forms_anew(
-            lab, witness, "remove_node", FIVE, THREE, aether_remove="n4,n5", aether_purge=True
-        )
+        removal = {"aether_remove": "n4,n5", "aether_purge": True}
+        changes_while_running(lab, "remove_node", FIVE, THREE, **removal)
         assert lab.pool.exec("n5", "ls", "/etc/aether", check=False).returncode
 
 
@@ -89,7 +81,7 @@ def test_a_full_restart_patches_and_reboots_all_hosts(tmp_path, release):
         assert "until the slowest host is back" in lab.play("full_restart", given=given).text
         for host in THREE:
             lab.pool.exec(host, "sh", "-c", "test -e /etc/patched && test ! -e /run/old")
-        assert lab.serves(THREE) and lab.enabled("n1") is (release == "april")
+        assert lab.serves(THREE) and lab.enabled("n1")
 
 
 def test_upgrade_leads_from_april_to_rc4_or_back(tmp_path):
@@ -110,7 +102,7 @@ def test_upgrade_leads_from_april_to_rc4_or_back(tmp_path):
         lab.answer()
         with lab.watched() as witness:
             forms_anew(lab, witness, "upgrade", THREE, THREE)
-            assert not lab.enabled("n1") and lab.play("site").changes == []
+            assert lab.enabled("n1") and lab.play("site").changes == []
 
 
 @pytest.mark.fault("a full restart", "the new cluster does not form: rollback", play=2, api="rc4")
@@ -133,29 +125,32 @@ def test_a_play_that_is_killed_goes_on_and_a_majority_is_recovered(tmp_path):
         lab.play_until("site", THREE, "Step 2 of 3", kill)
         lab.play("site", THREE)
         lab.release_shop(THREE)
+        for line in ("Starting step 1 of", "Step 1 of"):
+            lab.play_until("add_node", FIVE, line, kill)
+        changes_while_running(lab, "add_node", FIVE, FIVE)
+        assert lab.play("add_node").changes == []
+
         lines = (
             "TASK [Stop the node]",
             "PLAY [Start the nodes of the new cluster]",
             "Step 1 of 5",
             "TASK [Restore the state and wait",
         )
-        with witness.excusing("add_node"):
+        with witness.excusing("full_restart"):
             for line in lines:
-                lab.play_until("add_node", FIVE, line, kill)
-        forms_anew(lab, witness, "add_node", FIVE, FIVE)
-        assert lab.play("add_node").changes == []
+                lab.play_until("full_restart", FIVE, line, kill)
+        forms_anew(lab, witness, "full_restart", FIVE, FIVE)
 
         lab.wait(lambda: all(keeps(lab, host) for host in FIVE), "the keepers to save the state")
         with witness.excusing("the majority is lost"):
             for host in ("n3", "n4", "n5"):
                 lab.pool.kill(host)
-            lab.pool.boot("n3")
+            lab.power_on("n3")
             lab.wait(lambda: not any(map(lab.runs, THREE)), "the others to halt")
         lab.more["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
         lab.play("recover", given={"aether_remove": "n4,n5", "aether_remove_dead": True})
         assert lab.is_cluster(THREE) and lab.serves(THREE)
-        for host in ("n4", "n5"):  # their nodes stay down
-            lab.pool.boot(host)
+        lab.power_on("n4", "n5")  # the cluster has no seat for them
         assert not lab.runs("n4") and lab.is_cluster(THREE)
 
 
@@ -185,8 +180,8 @@ def test_site_leaves_a_cluster_running_that_forms_after_the_plan(tmp_path):
 
 
 @pytest.mark.fault("the restart of a member", "SIGKILL of the controller", play=(1, 2), api="rc4")
-def test_a_replacement_that_is_killed_goes_on(tmp_path):
-    with Rc4Lab("t-killed-3", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
+def test_a_restart_that_is_killed_goes_on(tmp_path):
+    with Rc4Lab("t-killed-3", THREE, tmp_path) as lab, lab.watched():
         lab.variables["aether_keeper"] = False
         lab.play("site")
 

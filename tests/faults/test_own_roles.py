@@ -240,14 +240,18 @@ def test_it_restores_the_state_after_all_nodes_have_stopped(lab):
     assert lab.active("n1") == 5
 
 
-def test_rc4_forms_with_the_playbook_that_the_role_names(tmp_path):
-    """Then the role replaces a member, which has 120 s for its seat."""
+def test_the_roles_form_grow_and_roll_a_cluster_of_rc4(tmp_path):
+    """A member that restarts has 120 s for its seat."""
     (tmp_path / "hook.yml").write_text('- debug: {msg: "{{ aether_ready_timeout }} s to join"}')
-    with Rc4Lab("t-roles-rc4", THREE, tmp_path) as lab:
+    with Rc4Lab("t-roles-rc4", FIVE, tmp_path) as lab, lab.watched():
         lab.variables["aether_keeper"] = False
-        assert "pragmatica.aether.site [needs_playbook]" in lab.play(roll(lab), ok=False).text
-        lab.play("site")
+        lab.play(roll(lab), THREE)
+        assert lab.is_cluster(THREE)
         other_heap = lab.of_hosts(n2={"aether_heap": "144m"})
         result = lab.play(roll(lab), THREE, *other_heap, aether_before_member="hook.yml")
         assert steps(result) == ["restart n2"] and "120 s to join" in result.text
         assert lab.is_cluster(THREE)
+
+        before = lab.node_ids(THREE)
+        lab.play(roll(lab), FIVE, *other_heap)
+        assert lab.is_cluster(FIVE) and lab.node_ids(THREE) == before

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Members of 1.0.0-rc4 are replaced on hosts.
+"""Members of 1.0.0-rc4 restart, reboot and move on hosts.
 
 tests/unit/module_utils/generations/rc4/test_members_of_rc4.py has the faults.
 """
@@ -18,18 +18,60 @@ NEW_SECRET = {"aether_cluster_secret": "another secret of the cluster"}
 KEY = "0123456789abcdef"
 
 
-@pytest.mark.fault("no playbook runs", "a host reboots, and its node stays down", play=2, api="rc4")
+@pytest.mark.fault("no playbook runs", "a host reboots, and its node returns", play=2, api="rc4")
 def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
-    with Rc4Lab("t-seats", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
+    with Rc4Lab("t-seats", THREE, tmp_path) as lab, lab.watched():
         lab.variables["aether_keeper"] = False
         lab.play("site")
+        founders = lab.node_ids(THREE)
         lab.play("rolling_restart")
-        assert [*map(lab.node_id, THREE)] == ["n1-2", "n2-2", "n3-2"] and lab.is_cluster(THREE)
+        assert lab.node_ids(THREE).isdisjoint(founders) and lab.is_cluster(THREE)
+
+        before = lab.node_ids(THREE)
+        rebooted = lab.node_id("n2")
         lab.pool.kill("n2")
-        lab.pool.boot("n2")
-        assert not lab.runs("n2")
+        lab.power_on("n2")
+        lab.wait_for_successor("n2", rebooted, THREE)
+        assert lab.play("site").changes == []
+        assert before - lab.node_ids(THREE) == {rebooted}
+
+        restarted = lab.node_id("n3")
+        lab.pool.exec("n3", "systemctl", "restart", "aether")
+        lab.wait_for_successor("n3", restarted, THREE)
+
+
+def test_a_rolling_reboot_costs_no_majority(tmp_path):
+    with Rc4Lab("t-reboot", THREE, tmp_path) as lab, lab.watched():
+        lab.variables["aether_keeper"] = False
         lab.play("site")
-        assert [*map(lab.node_id, THREE)] == ["n1-2", "n2-3", "n3-2"] and lab.is_cluster(THREE)
+        founders = lab.node_ids(THREE)
+        for host in THREE:
+            lab.pool.exec(host, "touch", "/run/old")
+        lab.play("rolling_reboot")
+        for host in THREE:
+            lab.pool.exec(host, "test", "!", "-e", "/run/old")
+        assert lab.node_ids(THREE).isdisjoint(founders) and lab.is_cluster(THREE)
+
+
+def test_a_drained_member_stays_down_over_a_reboot(tmp_path):
+    def drain(state):
+        task = {"pragmatica.aether.aether_drain": {"name": "n2", "state": state}}
+        lab.play(lab.play_of([task], "n2"))
+
+    def is_held():
+        journal = lab.pool.exec("n2", "journalctl", "--unit=aether", "--lines=3").stdout
+        return "a playbook has stopped or drained it" in journal
+
+    with Rc4Lab("t-held", THREE, tmp_path) as lab, lab.watched():
+        lab.variables["aether_keeper"] = False
+        lab.play("site")
+        drain("drained")
+        lab.pool.kill("n2")
+        lab.power_on("n2")
+        lab.wait(is_held, "the launcher to wait")
+        assert not lab.runs("n2")
+        drain("active")
+        assert lab.is_cluster(THREE)
 
 
 def test_a_graceful_restart_and_the_health_check(tmp_path):
@@ -37,8 +79,6 @@ def test_a_graceful_restart_and_the_health_check(tmp_path):
         lab.variables.update(aether_graceful=True, aether_balancer_delay=0)
         lab.play("site")
         lab.release_shop(THREE)
-        refused = lab.play("rolling_reboot", ok=False)
-        assert "[no_rolling_reboot]" in refused.text and refused.changes == []
         hook = tmp_path / "is_out.yml"
         hook.write_text("- uri: {url: 'http://127.0.0.1:9186/ready', status_code: 503}")
         lab.play("rolling_restart", THREE, "--limit", "n2", aether_after_member=str(hook))
@@ -48,8 +88,7 @@ def test_a_graceful_restart_and_the_health_check(tmp_path):
         assert answers[:2] == [None, None] and "not running" in answers[2]
 
 
-def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_path):
-    """No provider confirms the end of the founder n1, so that record stays open."""
+def test_members_move_to_other_hosts(tmp_path):
     with Rc4Lab("t-moves", [*THREE, "n4", "n5"], tmp_path) as lab, lab.watched():
         lab.variables["aether_keeper"] = False
         lab.play("site", THREE)
@@ -61,16 +100,17 @@ def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_
         refused = move("n1", ["n2", "n3", "n4"], ok=False, **NEW_SECRET)
         assert "[other_secret]" in refused.text and lab.runs("n1"), refused.tail()
         moved = move("n1", ["n2", "n3", "n4"]).text
-        assert "[cannot_replace]" in moved
         assert moved.index("while the old member still serves") < moved.index("Stopping n1 on")
         assert lab.node_id("n4") == "n4-2" and lab.is_cluster(["n2", "n3", "n4"])
-        refused = move("n2", ["n3", "n4", "n5"], ids={"n5": "n2"}, ok=False)
-        assert "[cannot_replace]" in refused.text and lab.runs("n2"), refused.tail()
+        move("n2", ["n3", "n4", "n5"], ids={"n5": "n2"})
+        assert lab.node_id("n5").startswith("n2-") and lab.is_cluster(["n3", "n4", "n5"])
+        assert not any(lab.runs(host) or lab.enabled(host) for host in ("n1", "n2"))
+        assert sorted(lab.admitted("n3")) == ["n2", "n3", "n4"]
 
 
 @pytest.mark.fault("known beforehand", "the cluster secret is new", play=2, then=4, api="rc4")
 def test_a_new_secret_needs_a_full_restart(tmp_path):
-    with Rc4Lab("t-secret", THREE, tmp_path, founder_retires=True) as lab:
+    with Rc4Lab("t-secret", THREE, tmp_path) as lab:
         lab.play("site")
         lab.variables.update(NEW_SECRET)
         advice = lab.play("status").text

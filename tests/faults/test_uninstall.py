@@ -17,12 +17,6 @@ from support.plays.former_release import former_release
 from support.plays.switchovers import ROUTE, VARIABLES, form_blue, on, switch, version
 
 THREE = ["n1", "n2", "n3"]
-# All that has the product's name, but for the switches of the simulated node and the lock's guard.
-TRACES = """
-find /etc /opt /run /var/lib /var/backups -name '*aether*' -prune 2>/dev/null
-grep aether /etc/passwd /etc/group; systemctl list-units --all --no-legend 'aether*'
-"""
-GUARD = "/run/aether.lock.guard"
 STATES = {"/var/lib/aether-state", "/var/lib/private/aether-state"}
 LINKS_REPOSITORIES = "1a03b442"  # collection 0.7.0
 BLUE_JARS = "/var/lib/aether/repository"
@@ -43,13 +37,8 @@ def lab(tmp_path):
         yield made
 
 
-def traces(lab):
-    found = (lab.pool.exec(host, "sh", "-c", TRACES, check=False).stdout for host in THREE)
-    return {line for text in found for line in text.splitlines()} - {GUARD}
-
-
 def test_three_lives_on_the_same_hosts(lab, tmp_path):
-    new, rc4, yes = traces(lab), lab.jar, ("-e", "aether_yes=true")
+    new, rc4, yes = lab.traces(THREE), lab.jar, ("-e", "aether_yes=true")
     lab.jar, lab.variables["aether_cluster_secret"] = lab.april, ""
     lab.more = former_release(tmp_path / "collections")
     lab.form(THREE)
@@ -60,7 +49,7 @@ def test_three_lives_on_the_same_hosts(lab, tmp_path):
     asked = lab.play("uninstall", ok=False).text
     assert "/etc/aether-keeper" in asked and "[not_confirmed]" in asked and lab.runs("n1")
     lab.play("uninstall", THREE, *yes)
-    assert traces(lab) == new | STATES
+    assert lab.traces(THREE) == new | STATES
 
     for host in THREE:
         lab.pool.exec(host, "chpasswd", input="root:" + SU["ansible_become_password"])
@@ -73,7 +62,7 @@ def test_three_lives_on_the_same_hosts(lab, tmp_path):
     lab.play("restore_state", given={"aether_state_host": "n1", "aether_state_path": path}, **SU)
     assert lab.active("n1") == 5
     lab.play("uninstall", THREE, *yes, "-e", "aether_remove_states=true", **SU)
-    assert traces(lab) == new
+    assert lab.traces(THREE) == new
 
     lab.jar, lab.variables = rc4, {**lab.variables, **SECRET}
     lab.play("site")
@@ -81,7 +70,7 @@ def test_three_lives_on_the_same_hosts(lab, tmp_path):
     lab.more = {"ANSIBLE_TIMEOUT": "2"}
     given = {"aether_confirm_dead": "n3", "aether_remove_states": True}
     assert "This stays on n3" in lab.play("uninstall", THREE, *yes, given=given).text
-    assert set(lab.pool.exec("n1", "sh", "-c", TRACES, check=False).stdout.split()) <= new | {GUARD}
+    assert lab.traces(["n1"]) <= new
 
 
 def on_each_host(pair, command):

@@ -35,7 +35,6 @@ SAVED = f"/var/lib/aether-state/aether{folder_ending(VERSION)}"
 ON_SANDBOX_HOSTS = {
     "aether_adopt_accept": "tests/plays/test_adopt.py",
     "aether_allow_data_loss": "tests/plays/test_data_loss.py",
-    "aether_repeated_replacements": "tests/plays/test_plays_on_rc4.py",
 }
 TO_TWO_MEMBERS = {
     "aether_remove": "n3",

@@ -24,6 +24,12 @@ VARIABLES = {
     "aether_min_healthy_time": 1,
     "aether_yes": True,  # nobody is there to confirm
 }
+# All that has Aether's name. A new host has only the switches of the simulated node.
+TRACES = """
+find /etc /opt /run /var/lib /var/backups -name '*aether*' -prune 2>/dev/null
+grep aether /etc/passwd /etc/group; systemctl list-units --all --no-legend 'aether*'
+"""
+LOCK_GUARD = "/run/aether.lock.guard"
 
 
 class Rc4Lab(Lab):
@@ -33,8 +39,6 @@ class Rc4Lab(Lab):
         super().__init__(name, hosts, folder, time_factor, formation="ok")
         self.april, self.jar = self.jar, sandbox.jar("rc4")
         self.variables = {**VARIABLES, **SECRET, "aether_state_dir": str(folder / "states")}
-        if answers.get("founder_retires"):
-            self.variables["aether_repeated_replacements"] = True
         self.answer(**answers)
 
     def answer(self, **switches):
@@ -62,6 +66,43 @@ class Rc4Lab(Lab):
 
     def node_id(self, host):
         return self.get(host, "/health/live")["nodeId"]
+
+    def node_ids(self, hosts):
+        return {self.node_id(host) for host in hosts}
+
+    def admitted(self, host):
+        """Return the names in the host's list of members."""
+        lines = self.pool.exec(host, "cat", "/opt/aether/launcher/members").stdout.splitlines()
+        return [line.split()[0] for line in lines]
+
+    def traces(self, hosts):
+        """Return the files, users and units of Aether on these hosts."""
+        found = (self.pool.exec(host, "sh", "-c", TRACES, check=False).stdout for host in hosts)
+        return {line for text in found for line in text.splitlines()} - {LOCK_GUARD}
+
+    def crash(self, host):
+        """Send SIGKILL to the process of the host's node."""
+        self.pool.exec(host, "systemctl", "kill", "--kill-whom=main", "--signal=KILL", "aether")
+
+    def power_on(self, *hosts):
+        """Boot the hosts until they have ssh. Their launchers may wait for much longer."""
+
+        def has_ssh(host):
+            is_active = ("systemctl", "is-active", "--quiet", "ssh")
+            has_init = self.pool.init_pid(host)
+            return has_init and self.pool.exec(host, *is_active, check=False).returncode == 0
+
+        for host in hosts:
+            self.pool.boot(host, wait=False)
+        self.wait(lambda: all(map(has_ssh, hosts)), "the hosts to boot")
+
+    def wait_for_successor(self, host, previous_id, members):
+        """Wait until the host's node has a seat among these members, under another id."""
+
+        def has_returned():
+            return self.node_id(host) != previous_id and self.is_cluster(members)
+
+        self.wait(has_returned, f"{host} to return by itself")
 
     def is_cluster(self, hosts):
         """Whether each of these hosts has exactly their processes as its voters."""

@@ -81,7 +81,7 @@ def lose_all_but_the_disk_of_n1(lab, node_starts):
 
 def test_a_removal_saves_only_its_result(lab):
     given = {"aether_remove": "n5,n4"}
-    if not lab.is_april:  # there it is a full restart
+    if not lab.is_april:  # it lowers no count on the way
         lab.play("remove_node", FIVE, given=given)
         assert lab.is_cluster(THREE)
         return
@@ -105,10 +105,9 @@ def test_a_removal_saves_only_its_result(lab):
 
 
 def test_a_graceful_restart_saves_nothing(lab):
-    if not lab.is_april:
-        pytest.skip("rc4 replaces a member instead")
     before = [lab.saved_versions(host)[-1] for host in THREE]
-    assert "Lowered until the drains are over" in lab.play("rolling_restart", THREE).text
+    restarted = lab.play("rolling_restart", THREE)
+    assert ("Lowered until the drains are over" in restarted.text) is lab.is_april
     assert "Needs attention" not in lab.play("status", THREE).text
     assert [lab.saved_versions(host)[-1] for host in THREE] == before
 

@@ -2,27 +2,71 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The shortest way through the plays on 1.0.0-rc4. tests/faults has the long ones."""
+"""Members of 1.0.0-rc4 change while the cluster runs. tests/faults has the long ways."""
 
 from __future__ import annotations
 
+import re
+
+from lab import ROOT
 from lab_rc4 import Rc4Lab
-from support.plays.overrides import check_on_sandbox_hosts
 
-THREE = ["n1", "n2", "n3"]
+FIVE = ["n1", "n2", "n3", "n4", "n5"]
+THREE = FIVE[:3]
+ENTITIES = "entity:orders/2"
+OF_LAUNCHER = (
+    "/opt/aether/launcher/aether_launcher.py",
+    "/opt/aether/current/admission/OwnHosts.class",
+    "/var/lib/aether/launches.json",
+)
 
 
-def test_a_cluster_forms_and_forms_anew_with_its_application(tmp_path):
-    with Rc4Lab("t-rc4", THREE, tmp_path) as lab, lab.watched() as witness:
+def drain_playbook(lab):
+    """Save README's drain.yml, and return its name for ``play``."""
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    example = re.search(r"`drain\.yml`.*?```yaml\n(.*?)```", readme, re.S)[1]
+    (lab.folder / "drain.yml").write_text(example, encoding="utf-8")
+    return str(lab.folder / "drain")
+
+
+def test_a_cluster_grows_shrinks_and_leaves_nothing(tmp_path):
+    with Rc4Lab("t-rc4-size", FIVE, tmp_path, streams=ENTITIES) as lab:
         lab.variables["aether_keeper"] = False
+        on_new_hosts = lab.traces(FIVE)
+        with lab.watched() as witness:
+            lab.play("site", THREE)
+            founders = lab.node_ids(THREE)
+
+            lab.play("add_node")
+            assert lab.is_cluster(FIVE)
+            assert [*map(lab.admitted, FIVE)] == [FIVE] * 5
+
+            lab.play("remove_node", given={"aether_remove": "n4,n5", "aether_purge": True})
+            assert lab.is_cluster(THREE) and lab.node_ids(THREE) == founders
+            assert [*map(lab.admitted, THREE)] == [THREE] * 3
+            assert not any(lab.runs(host) or lab.enabled(host) for host in ("n4", "n5"))
+
+            lab.pool.exec("n1", "ls", *OF_LAUNCHER)
+            with witness.excusing("uninstall"):
+                lab.play("uninstall")
+        assert lab.traces(FIVE) == on_new_hosts
+
+
+def test_members_return_after_a_crash_a_restart_and_a_drain(tmp_path):
+    with Rc4Lab("t-rc4", THREE, tmp_path, streams=ENTITIES) as lab, lab.watched():
         lab.play("site")
-        row = ("aether_repeated_replacements", "rolling_restart", "one_replacement")
-        check_on_sandbox_hosts(lab, *row, aether_heap="200m")
-        lab.more["ANSIBLE_PIPELINING"] = "false"  # as without an ansible.cfg
         lab.release_shop(THREE)
-        with witness.excusing("full_restart"):
-            assert "There is a downtime" in lab.play("full_restart").text
+
+        lab.crash("n3")
+        lab.wait_for_successor("n3", "n3-1", THREE)
+
+        before = lab.node_ids(THREE)
+        assert "There is a downtime" not in lab.play("rolling_restart").text
         assert lab.is_cluster(THREE) and lab.serves(THREE)
-        assert lab.node_id("n3") == "n3-2"
-        refused = lab.pool.exec("n3", "systemctl", "restart", "aether", check=False)
-        assert refused.returncode and not lab.runs("n3") and not lab.enabled("n3")
+        assert lab.node_ids(THREE).isdisjoint(before)
+
+        before = lab.node_ids(THREE)
+        drained = lab.node_id("n2")
+        lab.play(drain_playbook(lab))
+        assert lab.is_cluster(THREE) and lab.serves(THREE)
+        assert before - lab.node_ids(THREE) == {drained}

@@ -101,19 +101,14 @@ def deploy(inventory: Path, options) -> None:
         play(inventory, own_play, brief=True)
 
 
-def grow(inventory: Path, options) -> None:
-    arguments = []
-    if options.release == RC4:  # it has a downtime, so the play asks, and saves the state
-        arguments += ["-e", "aether_yes=true"]
-        if options.blueprint:
-            arguments += ["-e", f"aether_blueprint_files={options.blueprint}"]
-    play(inventory, "pragmatica.aether.add_node", *arguments)
+def grow(inventory: Path) -> None:
+    play(inventory, "pragmatica.aether.add_node")
 
 
 def grow_under_traffic(pool: sandbox.Pool, inventory: Path, paths: list[str], options) -> str:
     """Grows the cluster while a client asks ``paths``. Returns what the client has seen."""
     if options.tls or not paths:
-        grow(inventory, options)
+        grow(inventory)
         reason = "the client has no TLS" if options.tls else "no route is known (--path)"
         return f"No requests were sent, because {reason}."
     print(f"  A client sends {REQUESTS_PER_SECOND} requests a second through HAProxy, without retries.")
@@ -122,14 +117,12 @@ def grow_under_traffic(pool: sandbox.Pool, inventory: Path, paths: list[str], op
     counters = RC4_COUNTERS if options.release == RC4 else APRIL_COUNTERS
     with Requests(members, asks=[Ask(path) for path in paths]) as requests:
         before = measure_shares(addresses, counters)
-        grow(inventory, options)
+        grow(inventory)
         shares = share_lines(before, measure_shares(addresses, counters))
     nodes = "real" if options.jar else "simulated"
     count = f"{shares}\n{requests.failed} of {requests.sent} requests failed during add_node, on {nodes} nodes."
     if not requests.failed:
         return count
-    if options.release == RC4:
-        return f"1.0.0-rc4 stops all nodes to grow. The playbook switchover avoids that.\n{count}"
     return f"The first failed request: {requests.failures[0][1]}\n{count}"
 
 

@@ -147,7 +147,6 @@
     - aether_report_dir
     - aether_ready_timeout
     - aether_sync_attempts
-    - aether_repeated_replacements
 
 - title: Load balancers, drains and hooks
   introduction: >-

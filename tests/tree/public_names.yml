@@ -92,7 +92,7 @@ default:  # of variables
    aether_preflight_listen: 60, aether_preflight_stop: true, aether_preflight_wait: 3,
    aether_purge: false, aether_read_timeout: 5, aether_ready_timeout: 60, aether_reboot: always,
    aether_reboot_timeout: 600, aether_recover: false, aether_remove_dead: false,
-   aether_repeated_replacements: false, aether_restart_sec: 30, aether_restore: auto,
+   aether_restart_sec: 30, aether_restore: auto,
    aether_restore_timeout: 60, aether_revert_after: 3, aether_rollback: false,
    aether_scale_timeout: 60, aether_service_name: aether, aether_stand_in: true,
    aether_state_dir: ~/aether-state, aether_state_discard: false, aether_state_overwrite: false,

@@ -123,6 +123,7 @@ def test_each_check_of_the_key_has_its_row():
                 name = str(path.relative_to(folder))
                 demands.setdefault(name, []).append(ast.unparse(node.args[0]))
     by_table = {name: [repr(TABLE[task].april)] for name, task in FIXED_DEMANDS.items()}
+    by_table["generations/rc4/held_counts.py"] = [repr(TABLE[NEW_MINIMUM].rc4)]
     assert demands == by_table | OTHER_DEMANDS
     shared = [TABLE[task] for name, task in FIXED_DEMANDS.items() if name.startswith("operations")]
     assert [row.rc4 for row in shared] == [row.april for row in shared]

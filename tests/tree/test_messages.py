@@ -19,7 +19,7 @@ PAGES = sorted((ROOT / "docs" / "site").glob("error-codes*.md"))
 CODE = re.compile(r"[a-z]+(_[a-z]+)*")
 # What raises or reports something -> the position of its code.
 CALLS = {
-    "AetherError": 0, "WriteFailed": 0, "EndpointTrouble": 0, "Finding": 0, "Obstacle": 0, "refuse": 0, "about": 1, "with_code": 1,
+    "AetherError": 0, "WriteFailed": 0, "EndpointTrouble": 0, "Finding": 0, "Fault": 0, "Obstacle": 0, "refuse": 0, "about": 1, "with_code": 1,
 }
 
 
@@ -34,6 +34,10 @@ def codes_of_python(path):
     tables = {getattr(node.targets[0], "id", ""): node.value for node in tree.body if isinstance(node, ast.Assign)}
     given += tables["FAILURES"].values if "FAILURES" in tables else []
     given += [code for name in ("REFUSALS", "SYMPTOMS") if name in tables for code in tables[name].keys]
+    # A code may also be a constant of its file.
+    assigned = [node for node in tree.body if isinstance(node, ast.Assign) and isinstance(node.targets[0], ast.Tuple) and isinstance(node.value, ast.Tuple)]
+    constants = tables | {name.id: value for node in assigned for name, value in zip(node.targets[0].elts, node.value.elts)}
+    given += [constants[node.id] for node in given if isinstance(node, ast.Name) and node.id in constants]
     given += [choice for node in given if isinstance(node, ast.IfExp) for choice in (node.body, node.orelse)]
     return {node.value for node in given if isinstance(node, ast.Constant) and CODE.fullmatch(str(node.value))}
 

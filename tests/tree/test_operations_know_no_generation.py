@@ -87,7 +87,7 @@ def test_no_operation_tests_a_flag_of_a_generation():
     "condition",
     [
         "session.dialect.HAS_ONE_LOG",
-        "session.generation.node.RETURNS",
+        "session.generation.node.FORMS_IN_TURN",
         "session.generation.name == name",
         "session.dialect.NAME != 'v1'",
         "name in (RC4,)",

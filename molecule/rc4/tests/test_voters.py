@@ -17,6 +17,13 @@ def test_the_host_has_noted_the_id(member):
     assert member.host.file("/var/lib/aether/used-ids").content_string == member.name + "-1\n"
 
 
-def test_systemd_does_not_start_the_node_by_itself(host):
+def test_systemd_starts_the_node_again(host):
     shown = host.check_output("systemctl show aether --property Restart,UnitFileState")
-    assert sorted(shown.split()) == ["Restart=no", "UnitFileState=static"]
+    assert sorted(shown.split()) == ["Restart=always", "UnitFileState=enabled"]
+
+
+def test_only_root_decides_who_is_admitted(host):
+    members = host.file("/opt/aether/launcher/members")
+    assert [line.split()[0] for line in members.content_string.splitlines()] == ["n1", "n2", "n3"]
+    for file in (members, host.file("/opt/aether/current/admission/OwnHosts.class")):
+        assert (file.user, file.mode) == ("root", 0o644)

@@ -246,11 +246,6 @@ roles/aether_plan/tasks/replace.yml:
   Refuse to stop a node that is not the member to replace:
     accepts: {aether__problem: ''}
     refuses: {aether__problem: It runs n2.}
-  Check that the cluster can take a successor:
-    runs: {aether__old.last_id: n3-1, aether__host_plan.hands_over: false}
-    skips:
-      - aether__old.last_id: null
-      - aether__host_plan.hands_over: true
   Refuse a successor with another cluster secret:
     runs: {aether__old.last_id: n3-1}
     skips: {aether__old.last_id: null}

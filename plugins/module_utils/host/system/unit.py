@@ -43,7 +43,7 @@ PROPERTIES = (
 IN_UNIT = {
     "data_dir": r"^WorkingDirectory=(\S+)",
     "config_dir": r"^EnvironmentFile=-(\S+)/secrets\.env$",
-    "install_dir": r"^ExecStart=.* (\S+)/(?:current/aether-node\.jar|aether_\w+\.py) ",
+    "install_dir": r"^ExecStart=.* (\S+)/(?:current/aether-node\.jar|aether_\w+\.py)[ :]",
     "user": r"^User=(\S+)",
     "group": r"^Group=(\S+)",
 }
