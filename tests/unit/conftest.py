@@ -32,6 +32,7 @@ from simnode.testing import SimCluster
 from support.hosts.keeper_hosts import keeper_program
 from support.hosts.service_machine import Machine
 from support.hosts.watching import load
+from support.plays.rc4_plays import Site
 
 
 @pytest.fixture
@@ -114,3 +115,20 @@ def machine(tmp_path, monkeypatch):
     monkeypatch.setattr(AnsibleModule, "log", log)
     monkeypatch.setenv("PATH", "%s:%s" % (tmp_path / "bin", os.environ["PATH"]))
     return Machine(tmp_path)
+
+
+@pytest.fixture
+def formed():
+    """Makes clusters of 1.0.0-rc4 with launchers. The witness judges them after the test."""
+    sites = []
+
+    def form(size=3, **switches):
+        site = Site(size, **switches)
+        site.play()
+        site.world.advance(100)
+        site.touched.clear()
+        sites.append(site)
+        return site
+
+    yield form
+    assert [complaint for site in sites for complaint in site.world.witness.complaints()] == []

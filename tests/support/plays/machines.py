@@ -374,7 +374,8 @@ class Rc4Machines(Machines, Site):
 
     def __init__(self, _folder, _patches, size):
         self.set_up(size)
-        Site.__init__(self, size, founder_retires=True)
+        Site.__init__(self, size)
+        self.stopped = set()  # machines on which a play has stopped the node
         self.play()
         self.touched = []
 
@@ -384,11 +385,14 @@ class Rc4Machines(Machines, Site):
     def address(self, machine):
         return machine
 
+    def machine_of(self, member):
+        return self.entries[member].machine
+
     def runs(self, machine):
         return machine in self.world.running
 
     def stop(self, *machines, dies=False):
-        self.reboot(*machines)
+        self.shut_down(*machines)
         for machine in machines:
             self.machines[machine].is_dead = dies
         self.world.advance(120)
@@ -429,17 +433,31 @@ class Rc4Machines(Machines, Site):
             return {**facts, "seen": {}}
         return {**facts, "installed_id": machine.id if facts["seen"]["peers"] else ""}
 
-    def _run(self, module, arguments):
+    def _units(self, members):
+        entries = self.entries
+        ids = {name: entry.id for name, entry in self.inventory.items()}
+        listed = [ids.get(member, member) for member in members]
+        machines = [entries[member].machine for member in listed if member in entries]
+        return [self.world.unit(name) for name in machines if not self.machines[name].is_dead]
+
+    def _stop(self, unit):
+        super()._stop(unit)
+        self.stopped.add(unit.host)
+
+    def _run(self, module, arguments, check_mode=False):
         node = arguments["node_id"]
         name = self.entries[node].machine
         machine = self.machines[name]
         assert not machine.is_dead, f"A step reaches the dead host of {node}."
-        is_own = machine.id in ("", node) or arguments["step"]["all_stopped"]
+        is_own = machine.id in ("", node) or name in self.stopped
         assert is_own, f"A step of {node} finds the unit of {machine.id}."
         is_elsewhere = node in self.running_ids() and not self.runs(name)
-        assert arguments["state"] == "stopped" or not is_elsewhere, f"{node} would run twice."
-        machine.id = node
-        return super()._run(module, {**arguments, "node_id": name})
+        is_start = arguments.get("state") == "restarted"
+        assert not (is_start and is_elsewhere), f"{node} would run twice."
+        if is_start:
+            machine.id = node
+            self.stopped.discard(name)
+        return super()._run(module, arguments, check_mode)
 
     def _probe(self, endpoint, *request, **options):
         machine = re.search(r"//(\w+):", endpoint.url)[1]

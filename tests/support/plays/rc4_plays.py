@@ -4,8 +4,7 @@
 
 """The plays of members on simrc4's World: the collection's operations, without Ansible or waiting.
 
-Only the transport, the clock and the hosts are replaced. A host starts any id that it is told to,
-so that the witness sees a spent one.
+Only the transport, the clock and systemd are replaced. Each host runs the real launcher.
 """
 
 import random
@@ -13,7 +12,7 @@ import re
 import threading
 import time
 from contextlib import ExitStack, contextmanager, nullcontext
-from dataclasses import replace
+from functools import cache, partial
 from unittest import mock
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import (
@@ -31,18 +30,27 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
     quorum_check,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import MemberHost
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.admission import widened
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
-from simrc4.world import World
 
 from support.clusters.fakes import parameters
+from support.hosts.launched_hosts import LaunchedWorld
 
 RC4 = {"name": "1.0.0-rc4", "generation": "rc4", "is_later": False}
+BOOT_TIME = 10.0  # seconds
 STATES = {"join": "started", "stop": "stopped"}
 
 
 def environment_of(unit):
     return dict(re.findall(r"^Environment=(\w+)=(.*)", unit, re.M))
+
+
+@cache
+def _environment_on(host):
+    step = {"node": "n", "api": "rc4", "entries": [f"n:{host}:8090"]}
+    return environment_of(NodeFiles({}, MemberStep.from_data(step)).unit())
 
 
 class Killed(BaseException):
@@ -53,44 +61,70 @@ class Site:
     """``names``: the inventory. ``stride``: the controller sleeps up to so many seconds at once.
 
     ``kill_in``: the play is killed at that one of its writes, pauses and tasks on hosts.
-    ``on_pause``: called in each pause. ``repeated``: aether_repeated_replacements.
+    ``on_pause``: called in each pause. ``config``: what aether_config adds to aether.toml.
+    ``reads_logs``: whether the hosts tell which of their copies are damaged.
+    ``touched``: the members whose service a play has stopped or started.
     """
 
     def __init__(self, size=3, seed=1, stride=3.0, **switches):
-        self.world, self.random, self.stride = World(seed, **switches), random.Random(seed), stride
+        self.world = LaunchedWorld(seed, **switches)
+        self.random = random.Random(seed)
+        self.stride = stride
         self.names = ["n%d" % n for n in range(1, size + 1)]
-        self.units, self.unreachable, self.release = {}, set(), "aaaaaaaaaaaa"
-        self.kill_in, self.on_pause, self.touched = None, None, []
-        self.repeated, self._defaults = True, {}
+        self.unreachable = set()
+        self.release = "aaaaaaaaaaaa"
+        self.config = ""
+        self.reads_logs = True
+        self.kill_in = None
+        self.on_pause = None
+        self.touched = []
+        self._defaults = {}
 
     # --- what a user types
 
     def plan(self, change="start", **options):
         hosts = [self.host(name) for name in self.names]
-        options["repeated_replacements"] = self.repeated
         return self.task(plan_info, change=change, hosts=hosts, **options)["plan"]
 
     def play(self, change="start", **options):
         """Returns the results of the steps. Raises AetherError."""
         plan = self.plan(change, **options)
+        self.admit(plan)
         is_announced = "There is a downtime" in plan["summary"][0]
         stopping = plan["everyone"] if plan["anew"] and plan["steps"] else ()
         # As playbooks/form_anew.yml does.
         if stopping and not plan["save"] and not options.get("phase"):
             self._refuse_with_majority()
-        for name in stopping:
+        for unit in self._units(stopping):
             self._tick()
             with self.world.witness.excusing("announced") if is_announced else nullcontext():
-                self.world.stop(name)
+                self._stop(unit)
         results = [self.step(step) for step in plan["steps"]]
         self.names = plan["members"]
+        for unit in self._units(self.names):
+            if unit.has_launcher:
+                unit.list_members(self._lines(self.names))
         self.task(quorum_check, require="majority" if self.unreachable else "complete", timeout=60)
         return results
 
+    def admit(self, plan):
+        """As _aether_admission before the steps."""
+        units = self._units(plan["everyone"])
+        lines = self._lines(plan["members"])
+        if not any(step["action"] == "form" for step in plan["steps"]):
+            running = [unit for unit in units if unit.host in self.world.running]
+            present = dict.fromkeys(line for unit in running for line in unit.lines)
+            lines = widened(list(present), lines)
+        starting = self._units(step["node"] for step in plan["steps"] if step["action"] != "stop")
+        for unit in units:
+            if unit.has_launcher or unit in starting:
+                unit.list_members(lines)
+
     def step(self, step, **options):
         state = STATES.get(step["action"], "restarted")
-        service = {key: step[key] for key in ("entries", "release")}
-        service.update(starts_as=step["node_id"], step=step)
+        service = {"enabled": False}
+        if state != "stopped":
+            service = {"enabled": True, "files": self.config, "release": step["release"]}
         given = {"name": step["node"], "state": state, "step": step, "service": service}
         return self.task(node, **{"api": "rc4", **given, **options})
 
@@ -100,18 +134,44 @@ class Site:
             self._defaults[operation] = parameters(operation, **needed)
         endpoints = ["%s=http://%s:8080" % (name, name) for name in self.names]
         params = {**self._defaults[operation], "endpoints": endpoints, **options}
-        on_host = (lambda *unused: {"changed": True, "changed_files": []}) if check_mode else None
-        with (
-            self._in_the_world(),
-            Session(params, check_mode, None, on_host or self._run) as session,
-        ):
+        on_host = partial(self._run, check_mode=check_mode)
+
+        def run_on_member(module, arguments):
+            if module.endswith("_aether_copies_info"):
+                return {"has_history": self._histories(arguments["node_id"])}
+            return on_host(module, arguments)
+
+        with self._in_the_world(), Session(params, check_mode, None, on_host) as session:
+            session.host_of_member = lambda _name: MemberHost(run_on_member, None)
             return operation.run(params, session)
 
     # --- what happens to the hosts
 
-    def reboot(self, *names):
-        with self.world.witness.excusing("reboot"):
-            self.world.kill(*names)
+    def form_without_adapter(self):
+        """Form the cluster as release 0.15.0 of the collection has."""
+        self.world.form(len(self.names), adapter=False)
+        for name in self.names:
+            unit = self.world.unit(name)
+            unit.member = name
+            unit.release = self.release
+            (unit.folder / "used-ids").write_text(f"{name}-1\n", encoding="utf-8")
+
+    def reboot(self, *hosts):
+        """The units that are enabled start again."""
+        self.shut_down(*hosts)
+        for unit in map(self.world.unit, hosts):
+            if unit.is_enabled:
+                unit.start(BOOT_TIME)
+
+    def shut_down(self, *hosts):
+        """The nodes end at once, and nothing starts their units until a play does."""
+        for host in hosts:
+            self.world.unit(host).deactivate()
+        self.crash(*hosts)
+
+    def crash(self, *hosts):
+        with self.world.witness.excusing("crash"):
+            self.world.kill(*hosts)
 
     def damage_a_copy(self, stream):
         """Damage a replica of the first partition, wait until it stops, and return its member."""
@@ -135,12 +195,26 @@ class Site:
             for n in self.names
         )
 
+    def leader(self):
+        (host,) = [host for host, node in self.world.running.items() if node.can_write()]
+        return host
+
+    def seats(self):
+        """Return the number of voters, and the number that the cluster is to have."""
+        state = self.world.running[self.leader()].state
+        return len(state.voters), state.wanted
+
+    def machine_of(self, member):
+        return member
+
     def host(self, name):
         """As plugin_utils/hosts/facts.py has it."""
-        unit, seen = self.units.get(name, {}), {"active": name in self.world.running}
-        seen.update(enabled=False, last_id=unit.get("starts_as", ""))
-        seen.update(peers=unit.get("entries", []), release=unit.get("release", ""))
-        seen["jar_releases"] = {seen["release"]: RC4, "current": RC4} if unit else {}
+        unit = self.world.unit(name)
+        seen = self._seen(unit)
+        wanted = {}
+        if seen["active"] and unit.config != self.config:
+            seen.update(foreign=[], command=["java", "-Dfiles=previous"])
+            wanted["arguments"] = ["-Dfiles=wanted"]
         return {
             "id": name,
             "host": name,
@@ -153,10 +227,37 @@ class Site:
             "installed": False,
             "wanted_release": self.release,
             "wanted_generation": "rc4",
+            "wanted": wanted,
             "seen": {} if name in self.unreachable else seen,
         }
 
     # --- inside
+
+    def _seen(self, unit):
+        lacks_adapter = bool(unit.member) and not unit.has_launcher
+        listed = {member.name: member.socket for member in unit.files.members()}
+        peers = [f"{name}:{socket}" for name, socket in listed.items() if unit.has_launcher]
+        if lacks_adapter:
+            peers = list(map(":".join, self.world.runs[unit.host].node.settings.peers.items()))
+        return {
+            "active": unit.host in self.world.running,
+            "enabled": unit.is_enabled,
+            "last_id": "".join(unit.history.used_ids()[-1:]),
+            "peers": peers,
+            "members": unit.lines,
+            "has_launcher": unit.has_launcher,
+            "lacks_adapter": lacks_adapter,
+            "release": unit.release,
+            "jar_releases": {unit.release: RC4, "current": RC4} if unit.member else {},
+        }
+
+    def _units(self, members):
+        machines = [self.machine_of(member) for member in members]
+        return [self.world.unit(name) for name in machines if name not in self.unreachable]
+
+    def _lines(self, members):
+        hosts = {member: self.machine_of(member) for member in members}
+        return [f"{n} {h}:8090 http://{h}:8080 http://{h}:8095" for n, h in hosts.items()]
 
     def _refuse_with_majority(self):
         if self.task(info)["majority"]:
@@ -169,23 +270,69 @@ class Site:
                 self.kill_in = None
                 raise Killed
 
-    def _run(self, module, arguments):
+    def _run(self, module, arguments, check_mode=False):
         """_aether_service"""
+        if check_mode:
+            return {"changed": True, "changed_files": []}
         name = arguments["node_id"]
+        unit = self.world.unit(self.machine_of(name))
+        state = arguments.get("state")
         self._tick()
+        if unit.host in self.unreachable:
+            return {"unreachable": True}
+        self._write_files(unit, arguments)
+        if "launcher" in arguments:
+            if not unit.has_launcher:
+                return {"failed": True, "msg": "The node has no launcher. [no_adapter]"}
+            unit.direct_launcher(arguments["launcher"])
+        if not state:
+            return {"changed": False, "changed_files": []}
+
         self.touched.append(name)
-        self.world.stop(name)
-        if arguments["state"] != "stopped":
+        was_enabled = unit.is_enabled
+        unit.is_enabled = arguments.get("enabled", was_enabled)
+        if state == "stopped":
+            is_changed = unit.host in self.world.running or unit.is_enabled != was_enabled
+            self._stop(unit)
             self._tick()
-            self.units[name] = arguments
-            self._tick()
-            unit = NodeFiles({}, replace(MemberStep.from_data(arguments["step"]), api="rc4")).unit()
-            entries = re.search(r"--peers=(\S+)", unit)[1].split(",")
-            peers = dict(entry.split(":")[:2] for entry in entries)
-            environ = {**environment_of(unit), "AETHER_API_KEYS": self.world.key + ":plays::ADMIN"}
-            self.world.start_node(name, arguments["starts_as"], peers, environ=environ)
+            return {"changed": is_changed, "changed_files": []}
+        unit.stop()
         self._tick()
-        return {"changed": True, "changed_files": []}
+        unit.invite(arguments.get("identity", {}).get("peers", []))
+        unit.start()
+        self.world.advance(0)
+        self._tick()
+        report = {"start": unit.report()} if arguments.get("report", True) else {}
+        return {"changed": True, "changed_files": [], **report}
+
+    def _histories(self, node_id):
+        """Tell for each copy of this id whether its log is whole."""
+        states = [node.state for node in self.world.running.values() if node.id == node_id]
+        if not (states and self.reads_logs):
+            return {}
+        return {
+            f"{name}:{number}": [name, number, node_id] not in states[0].damaged
+            for name, stream in states[0].streams.items()
+            for number, partition in enumerate(stream["partitions"])
+            if node_id in partition["copies"]
+        }
+
+    def _write_files(self, unit, arguments):
+        if arguments.get("former"):
+            unit.config = unit.previous_config
+        elif "files" in arguments:
+            unit.previous_config = unit.config
+            unit.config = arguments["files"]
+            unit.member = arguments["node_id"]
+            unit.release = arguments["release"]
+            unit.has_launcher = True
+            keys = {"AETHER_API_KEYS": self.world.key + ":plays::ADMIN"}
+            unit.environ = {**_environment_on(unit.host), **keys}
+
+    def _stop(self, unit):
+        if unit.has_launcher:
+            unit.direct_launcher("held")
+        unit.stop()
 
     def _pause(self, seconds):
         self._tick()
@@ -200,7 +347,7 @@ class Site:
             raise EndpointTrouble("down", "no connection to %s" % endpoint.url) from None
         except TimeoutError:
             raise EndpointTrouble("hanging", "%s does not answer" % endpoint.url) from None
-        if "/nodes/" in path and method != "GET":
+        if method != "GET":
             self._tick()
         is_text = isinstance(response.body, (str, bytes))
         return Answer(response.status, None if is_text else response.body)

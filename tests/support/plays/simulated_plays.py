@@ -44,6 +44,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     examination,
     info,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
+    as_note,
+    note_of,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
@@ -300,7 +304,7 @@ class Rc4(Plays):
 
     def __init__(self, folder, patches, size=3, **switches):
         super().__init__(folder, patches)
-        self.site = Site(size, **{"founder_retires": True, **switches})
+        self.site = Site(size, **switches)
         self.world, self.task = self.site.world, self.site.task
         self.wanted = {}  # of the inventory
         patches.setattr(self.site, "host", self._host)
@@ -323,7 +327,7 @@ class Rc4(Plays):
             entry["seen"].update(foreign=[], command=command, standby=vars(self.note))
             entry["seen"].update(hangs=bool(process and process.switches.hang))
             entry["seen"].update(self.drift.get(name, {}))
-        return {**entry, "keeper_port": 1, "wanted": {"enabled": False, **self.wanted}}
+        return {**entry, "keeper_port": 1, "wanted": self.wanted}
 
     def change(self, change, **options):
         self.site.touched.clear()
@@ -332,6 +336,8 @@ class Rc4(Plays):
             self.drift.pop(name, None)
         if not self.world.get("n1", "/blueprints").get("blueprints"):
             self.world.request("n1", "POST", "/api/v1/blueprints", self.BLUEPRINT)
+            note = {"key": note_of("org.example:shop:1.0.0"), "value": as_note(self.BLUEPRINT)}
+            self.world.request("n1", "POST", "/api/v1/config", note)
         self.world.advance(100)
         if self.counts:
             self.task(counts, **self.counts)

@@ -141,7 +141,7 @@ class Placement:
             "epoch": partition["epoch"] + 1,
             "written": partition["written"] - self.head,
             "taken_at": 0,
-            "lost": partition["lost"] + self.head,
+            "lost": partition["lost"] + (self.head if partition["owner"] else 0),
             "is_broken": False,
             "copies": {owner: {"ready_at": None, "stalls_at": None, "stuck_at": None}},
         }

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The templates give the units of 0.9.0. Any other text would restart the nodes of all users."""
+"""The templates give the stored units. Any other text would restart the nodes of all users."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     NodeFiles,
 )
 
-STORED = Path(__file__).with_name("units-0.9.0")
+STORED = {"v1": "units-0.9.0", "rc4": "units-with-launcher"}
 INVENTORIES = {
     "default": {},
     "unusual": {
@@ -41,7 +41,7 @@ def node_unit(api, variables):
 @pytest.mark.parametrize("inventory", INVENTORIES)
 @pytest.mark.parametrize("api", ["v1", "rc4"])
 def test_a_node_has_the_stored_unit(api, inventory):
-    stored = STORED / f"{api}-{inventory}.service"
+    stored = Path(__file__).with_name(STORED[api]) / f"{api}-{inventory}.service"
     assert node_unit(api, INVENTORIES[inventory]).encode() == stored.read_bytes()
 
 

@@ -6,18 +6,17 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
-    MemberStep,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
     with_identity,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.restart_journal import (
     interrupted,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.rollback import (
     note_for_way_back,
     way_back,
@@ -28,6 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left i
 )
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
+UNIT_WITHOUT_LAUNCHER = Path(__file__).parents[1] / "render/units-0.9.0/rc4-default.service"
 
 
 def entries(names, number):
@@ -45,6 +45,7 @@ def hosts_of(members, down=(), left=(), **lists):
         node_id = next((p.partition(":")[0] for p in peers if p.startswith(name)), "")
         seen = {"peers": peers, "node_id": node_id, "last_id": node_id, "release": "old"}
         seen.update(active=name in members and name not in down, enabled=False, fenced=False)
+        seen["lacks_adapter"] = bool(peers)
         seen["jar_releases"] = {"current": {"generation": "rc4"}}
         hostvars[name] = {"aether__plan": {"plan": plan}, "aether__host": seen}
     endpoints = ["%s=http://%s:8080" % (name, name) for name in FIVE]
@@ -87,13 +88,16 @@ def test_a_majority_of_two_is_no_way_back():
 
 
 def test_the_former_unit_differs_only_in_its_id_and_peers():
-    def unit(number):
-        step = {"node": "n1", "node_id": "n1-%d" % number, "api": "rc4", "endpoints": []}
-        variables = {"aether_java_options": ["-Dhost=n1-1"]}
-        return NodeFiles(
-            variables, MemberStep(**step, action="form", entries=entries(FIVE, number))
-        ).unit()
+    stored = UNIT_WITHOUT_LAUNCHER.read_text(encoding="utf-8")
 
+    def unit(number):
+        text = stored.replace("n1:h1:8090,n2:h2:8090,n3:h3:8090", "PEERS")
+        text = re.sub(r"\bn1\b", f"n1-{number}", text)
+        text = re.sub(r"CORE_MAX=\d+", "CORE_MAX=5", text)
+        text = text.replace("PEERS", ",".join(entries(FIVE, number)))
+        return text.replace(" -jar ", " -Dhost=n1-1 -jar ")
+
+    assert unit(1) != unit(12)
     assert with_identity(unit(1), "n1-12", entries(FIVE, 12)) == unit(12)
 
 
@@ -106,12 +110,23 @@ def test_new_hosts_do_not_hide_that_most_members_were_stopped(stopped, expected)
     assert bool(interrupted(read_hosts(hosts))) is expected
 
 
-@pytest.mark.parametrize("generation, at_once", [("alpha", 1), ("rc4", 5)])
+@pytest.mark.parametrize("generation, at_once", [("alpha", [1]), ("rc4", [5, 1])])
 def test_one_kind_of_plays_gets_the_steps(generation, at_once):
     steps = [{"host": name, "play": 1, "action": "form"} for name in FIVE]
     plan = {"at": 1, "api": "v1", "generation": generation, "anew": True, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}}
     assert (planned(hostvars, anew=True), planned(hostvars, anew=False)) == (FIVE, [])
-    assert (starts_at_once(hostvars), starts_at_once({})) == (at_once, 1)
-    steps[0]["action"] = "restart"
-    assert starts_at_once(hostvars) == 1
+    assert (starts_at_once(hostvars), starts_at_once({})) == (at_once, [1])
+    for step in steps:
+        step["action"] = "restart"
+    assert starts_at_once(hostvars) == [1]
+
+
+def test_the_founders_start_together_and_the_joiners_after_them():
+    actions = ["form"] * 3 + ["join"] * 2
+    steps = [{"host": name, "play": 1, "action": action} for name, action in zip(FIVE, actions)]
+    plan = {"at": 1, "api": "rc4", "generation": "rc4", "steps": steps}
+    hostvars = {"n1": {"aether__plan": {"plan": plan}}}
+    assert starts_at_once(hostvars) == [3, 1]
+    assert planned(hostvars, together=True) == FIVE[:3]
+    assert planned(hostvars, together=False) == FIVE[3:]

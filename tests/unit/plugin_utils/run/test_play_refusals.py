@@ -36,13 +36,17 @@ def refusal(check, plan, host="n1", due=(), **variables):
 @pytest.mark.parametrize(
     ("plan", "playbook"),
     [
-        ({"change": "start", "generation": "rc4", "steps": steps("form", *THREE)}, "site"),
         ({"change": "upgrade", "anew": True}, "upgrade"),
         ({"change": "add", "steps": steps("restart", "n1", play=2)}, "add_node"),
     ],
 )
 def test_what_cannot_be_rolled_names_its_playbook(plan, playbook):
     assert refusal(wrong_plan, plan).endswith(f"pragmatica.aether.{playbook} [needs_playbook]")
+
+
+def test_the_roles_form_a_cluster_of_rc4_host_by_host():
+    plan = {"change": "start", "generation": "rc4", "steps": steps("form", *THREE)}
+    assert not refusal(wrong_plan, plan)
 
 
 def test_a_replacement_is_refused_before_its_plan_stops_the_old_node():

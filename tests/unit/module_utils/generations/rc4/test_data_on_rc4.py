@@ -32,10 +32,12 @@ def failure_of(site, **options):
     return caught.value
 
 
-def test_a_damaged_copy_allows_only_the_stop_of_its_member(site):
+@pytest.mark.parametrize(("reads_logs", "code"), [(False, "copy_missing"), (True, "copy_damaged")])
+def test_a_damaged_copy_allows_only_the_stop_of_its_member(site, reads_logs, code):
+    site.reads_logs = reads_logs
     damaged = site.damage_a_copy(ORDERS)
     other = min(set(site.names) - {damaged})
-    assert "[copy_missing]" in failure_of(site, without=[other]).message
+    assert f"[{code}]" in failure_of(site, without=[other]).message
     site.task(quorum_check, without=[damaged])
     site.task(quorum_check)
 
@@ -57,7 +59,7 @@ def test_status_names_the_partition_and_the_member(site):
 
 def test_an_idle_copy_does_not_count_once_its_member_has_ended():
     site = formed(streams=ORDERS)
-    site.reboot("n3")
+    site.shut_down("n3")
     site.world.advance(60)
     assert site.task(info)["attention"][-1]["sentence"].startswith("Partition 0")
 

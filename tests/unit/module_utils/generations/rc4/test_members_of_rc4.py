@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans, replacements and drains on 1.0.0-rc4, with both answers to what its sources leave open."""
+"""Plans and changes of members on 1.0.0-rc4, on hosts that run the real launcher."""
 
 import itertools
 
@@ -14,30 +14,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal import (
-    shared_rows,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simnode.testing import SimCluster
 from support.clusters.fakes import host, run
 from support.plays.rc4_plays import Killed, Site
 
-
-@pytest.fixture
-def formed():
-    """Makes clusters in which each replacement can end. The witness judges them after the test."""
-    sites = []
-
-    def form(size=3, **switches):
-        site = Site(size, **{"founder_retires": True, **switches})
-        site.play()
-        site.world.advance(100)
-        site.touched.clear()
-        sites.append(site)
-        return site
-
-    yield form
-    assert [complaint for site in sites for complaint in site.world.witness.complaints()] == []
+ORDERS = "entity:orders"
+WITH_DATA = {"streams": f"{ORDERS}/2", "stream_rate": 2.0}
+BAD_CONFIG = "this is no TOML\n"
 
 
 def failure(function, *arguments, **options):
@@ -51,21 +35,33 @@ def codes(error):
 
 
 def order(plan):
-    return [(step["action"], step["node_id"]) for step in plan["steps"]]
+    return [(step["action"], step["node_id"] or step["node"]) for step in plan["steps"]]
+
+
+def begin(site, change, steps=0, **options):
+    """Make so many steps of a change, as a play that then ends. Return the remaining ones."""
+    plan = site.plan(change, **options)
+    site.admit(plan)
+    for step in plan["steps"][:steps]:
+        site.step(step)
+    return plan["steps"][steps:]
+
+
+def has_whole_data(site):
+    return all(
+        len(partition["copies"]) == 3 and not (partition["damaged"] or partition["lost"])
+        for partition in site.world.partitions(ORDERS)
+    )
 
 
 # --- plans
 
 
-def test_only_the_first_plan_says_that_support_is_a_preview():
+def test_the_first_plan_names_the_founders():
     site = Site()
-    words = "few playbooks have run on real nodes of it"
     plan = site.plan()
     assert (plan["api"], plan["anew"], plan["new"]) == ("rc4", False, site.names)
     assert plan["steps"][0]["entries"] == ["n1-1:n1:8090", "n2-1:n2:8090", "n3-1:n3:8090"]
-    assert words in plan["summary"][-1]
-    site.play()
-    assert site.is_whole() and words not in str(site.plan("restart")["summary"])
 
 
 @pytest.mark.parametrize("change", ["start", "add", "upgrade"])
@@ -81,24 +77,17 @@ def test_other_sizes_are_refused_whatever_is_allowed(size):
     assert codes(failure(Site(size).plan, **allowed)) == ["member_count"]
 
 
-@pytest.mark.parametrize(
-    ("change", "size", "options"),
-    [
-        ("add", 7, {}),
-        ("remove", 5, {"remove": ["n1", "n4"]}),
-        ("upgrade", 5, {}),
-        ("full_restart", 5, {}),
-    ],
-)
-def test_what_needs_a_new_cluster_announces_the_downtime(formed, change, size, options):
+@pytest.mark.parametrize("change", ["upgrade", "full_restart"])
+def test_what_needs_a_new_cluster_announces_the_downtime(formed, change):
     site = formed(5)
-    site.names, site.release = ["n%d" % n for n in range(1, size + 1)], "bbbbbbbbbbbb"
-    plan = site.plan(change, **options)
-    assert plan["anew"] and plan["save"] and plan["new"] == site.names[5:]
-    assert "downtime" in plan["summary"][0] and "streams" in plan["summary"][0]
-    site.play(change, **options)
+    site.release = "bbbbbbbbbbbb"
+    previous_ids = site.ids()
+    plan = site.plan(change)
+    assert plan["anew"] and plan["save"] and plan["new"] == []
+    assert "downtime" in plan["summary"][0]
+    site.play(change)
     assert site.is_whole() and set(site.world.running) == set(site.names)
-    assert {node_id[-2:] for node_id in site.ids()} == {"-2"}
+    assert not set(site.ids()) & set(previous_ids)
 
 
 def test_an_upgrade_from_april_forms_anew():
@@ -110,7 +99,7 @@ def test_an_upgrade_from_april_forms_anew():
         assert (plan["anew"], plan["save"], plan["generation"]) == (True, True, "rc4")
         assert order(plan) == [("form", "n1-1"), ("form", "n2-1"), ("form", "n3-1")]
         plan = run(plan_info, april, change="restart", hosts=hosts)["plan"]
-        assert not plan["anew"] and set(order(plan)) == {("restart", "")}
+        assert not plan["anew"] and set(order(plan)) == {("restart", n) for n in april.ids}
 
 
 def test_an_upgrade_back_to_april_is_never_one_by_one(formed):
@@ -152,7 +141,7 @@ def test_site_adds_no_member(formed):
 
 def test_no_new_cluster_forms_while_a_host_may_run_the_old_one(formed):
     site = formed()
-    site.reboot(*site.names)
+    site.shut_down(*site.names)
     site.unreachable = {"n2"}
     assert codes(failure(site.plan)) == ["unreachable"]
 
@@ -182,20 +171,122 @@ def test_site_stops_no_nodes_that_are_about_to_form():
     assert site.play() == [] and site.ids() == ["n1-1", "n2-1", "n3-1"]
 
 
-# --- replacing
+# --- forming and growing
+
+
+@pytest.mark.parametrize("size", [3, 5])
+def test_three_members_found_the_cluster_and_the_others_join(size):
+    site = Site(size)
+    assert [action for action, _node in order(site.plan())] == ["form"] * 3 + ["join"] * (size - 3)
+    site.play()
+    config = site.world.get("n1", "/cluster/config")
+    assert site.is_whole() and site.world.witness.complaints() == []
+    assert (config["coreMin"], config["coreCount"], config["coreMax"]) == (3, size, 9)
+    assert not site.world.get("n1", "/cluster/topology/auto-heal")["enabled"]
+
+
+@pytest.mark.parametrize("new", [["n4", "n5"], ["n4", "n5", "n6", "n7"]], ids=len)
+def test_a_growth_stops_no_member(formed, new):
+    site = formed(**WITH_DATA)
+    previous_ids = site.ids()
+    site.names += new
+    plan = site.plan("add")
+    assert not plan["anew"] and plan["new"] == new
+    site.play("add")
+    assert site.is_whole() and has_whole_data(site) and site.world.witness.spans == []
+    assert site.touched == new and site.ids()[:3] == previous_ids
+
+
+@pytest.mark.parametrize("failing", [0, 1], ids=["first", "second"])
+def test_a_growth_that_fails_closes_its_seats(formed, failing):
+    site = formed()
+    site.names += ["n4", "n5"]
+    step = begin(site, "add", failing)[0]
+    site.config = BAD_CONFIG
+    error = failure(site.step, step)
+    assert error.kind == "bad_start" and "keeps its 3 members" in error.message
+    assert site.seats() == (3, 3) and not site.world.unit(step["node"]).is_enabled
+    site.config = ""
+    site.world.advance(60)
+    site.play("add")
+    assert site.is_whole() and site.seats() == (5, 5)
+
+
+@pytest.mark.parametrize("change", ["add", "start"])
+def test_the_next_run_finishes_an_interrupted_growth(formed, change):
+    site = formed()
+    site.names += ["n4", "n5"]
+    begin(site, "add", 1)
+    assert site.seats() == (3, 5)
+    assert "A growth is unfinished" in str(site.task(info)["attention"])
+    site.play(change)
+    assert site.is_whole() and site.touched == ["n4", "n5"]
+
+
+def test_no_member_stops_while_seats_are_open(formed):
+    site = formed()
+    site.names += ["n4", "n5"]
+    begin(site, "add", 1)
+    assert codes(failure(site.task, node, name="n2", state="stopped")) == ["open_seats"]
+
+
+# --- shrinking
+
+
+@pytest.mark.parametrize("leaving", [["n4", "n5"], ["n2", "n3"], ["n1", "n4"]], ids="-".join)
+def test_a_shrink_keeps_the_others_running_and_the_data_whole(formed, leaving):
+    site = formed(5, **WITH_DATA)
+    assert site.leader() == "n1"
+    staying = [node_id for node_id in site.ids() if node_id[:2] not in leaving]
+    plan = site.plan("remove", remove=leaving)
+    assert not plan["anew"] and "may not survive another loss" in str(plan["summary"])
+    site.play("remove", remove=leaving)
+    assert site.touched == leaving and has_whole_data(site)
+    site.reboot(*leaving)
+    site.world.advance(200)
+    assert site.is_whole() and site.ids() == staying and site.seats() == (3, 3)
+    assert set(site.world.running) == set(site.names) and site.world.witness.spans == []
+
+
+@pytest.mark.parametrize("dead", [["n4"], ["n4", "n5"]], ids=len)
+def test_a_shrink_removes_dead_members(formed, dead):
+    site = formed(5)
+    site.shut_down(*dead)
+    site.unreachable = set(dead)
+    site.world.advance(60)
+    site.play("remove", remove=["n4", "n5"], remove_dead=True)
+    assert site.is_whole() and site.seats() == (3, 3) and site.world.witness.spans == []
+
+
+def test_the_next_run_finishes_an_interrupted_shrink(formed):
+    site = formed(5)
+    begin(site, "remove", 1, remove=["n2", "n3"])
+    site.world.advance(300)
+    assert "n2" not in site.world.running
+    site.play("remove", remove=["n2", "n3"])
+    assert site.is_whole() and site.seats() == (3, 3) and site.touched == ["n2", "n3"]
+
+
+def test_a_cluster_that_has_formed_with_five_does_not_shrink():
+    site = Site(5)
+    site.world.form(5)
+    assert codes(failure(site.plan, "remove", remove=["n4", "n5"])) == ["below_floor"]
+
+
+# --- replacing and restarting
 
 
 @pytest.mark.parametrize("dead", [["n1"], ["n3"], ["n2", "n4"]])
-def test_site_brings_back_rebooted_members_without_a_downtime(formed, dead):
+def test_site_brings_back_members_without_a_downtime(formed, dead):
     site = formed(5)
-    site.reboot(*dead)
+    site.shut_down(*dead)
     site.play()
-    assert site.is_whole() and site.touched == dead[::-1] and site.world.witness.spans == []
+    assert site.is_whole() and site.touched == dead and site.world.witness.spans == []
 
 
 def test_a_member_comes_back_while_a_later_one_stays_away(formed):
     site = formed(5)
-    site.reboot("n2", "n5")
+    site.shut_down("n2", "n5")
     site.unreachable = {"n5"}
     site.play()
     site.unreachable = set()
@@ -205,185 +296,217 @@ def test_a_member_comes_back_while_a_later_one_stays_away(formed):
 
 def test_a_host_of_another_name_takes_the_seat(formed):
     site = formed()
-    site.reboot("n2")
+    site.shut_down("n2")
     site.names = ["n1", "n3", "n4"]
     assert "not_in_inventory" in codes(failure(site.plan))
     site.play("replace", replace="n2", confirmed_dead=["n2"])
     assert site.is_whole() and site.world.witness.spans == []
 
 
-def test_a_restart_ends_with_the_leader(formed):
+@pytest.mark.parametrize("old", ["n1", "n3"], ids=["leader", "follower"])
+def test_a_member_hands_its_seat_over_to_another_host(formed, old):
     site = formed()
-    site.play("restart")
-    assert site.touched == ["n2", "n3", "n1"] and site.ids() == ["n1-2", "n2-2", "n3-2"]
-    assert {r["phase"] for r in site.world.get("n1", "/nodes/replacements")} == {"DONE"}
-
-
-def test_a_restart_of_several_is_refused_and_keeps_the_replacement(formed):
-    site = formed(founder_retires=False)
-    site.repeated = False
-    error = failure(site.play, "restart")
-    assert codes(error) == ["one_replacement"] and "full_restart" in error.message
-    hosts = [{**site.host(name), "in_play": name == "n2"} for name in site.names]
-    limited = site.task(plan_info, change="restart", hosts=hosts)["plan"]
-    assert order(limited) == [("restart", "n2-2")] and "only one" in limited["notes"][0]
-    site.reboot("n3")
-    site.play()
-    assert site.is_whole() and site.touched == ["n3"]
-    (entry,) = site.task(info)["attention"]
-    assert "used up" in entry["sentence"] and entry["play"] == "full_restart"
-    site.reboot("n2")
-    site.world.advance(30)
-    assert {entry["play"] for entry in site.task(info)["attention"]} == {"full_restart"}
-
-
-@pytest.mark.lengthy
-@pytest.mark.parametrize("drain_never_ends", [False, True])
-def test_a_member_is_drained_between_the_reservation_and_its_stop(formed, drain_never_ends):
-    site = formed(drain_never_ends=drain_never_ends)
-    result = site.step(site.plan("restart")["steps"][0])
-    assert [action["path"].split("/")[-2] for action in result["actions"]] == ["replace", "drain"]
+    before = site.names
+    after = site.names = [name for name in (*before, "n4") if name != old]
+    (join,) = begin(site, "replace", replace=old, confirmed_dead=[old], to_fence=True)
+    site.names = before
+    site.task(node, name=old, state="stopped")
+    assert site.world.exit_code(old) == (143 if old == "n1" else 2)  # no leader can be drained
+    site.names = after
+    site.step(join)
     assert site.is_whole()
 
 
-@pytest.mark.lengthy
-@pytest.mark.parametrize("gets_slices", [True, False])
-def test_no_member_stops_after_a_replacement_that_serves_nothing(formed, gets_slices):
-    site = formed(replacements_get_slices=gets_slices, artifacts="org.example")
-    site.world.request("n1", "POST", "/api/v1/blueprints", (shared_rows.BLUEPRINT % 3).encode())
-    site.world.advance(20)
-    first, second, _leader = site.plan("restart")["steps"]
-    warnings = site.step(first)["warnings"]
-    if gets_slices:
-        assert not warnings and site.step(second)["changed"]
-        return
-    assert "[idle_member]" in warnings[0] and "runs no slice" in str(site.task(info)["attention"])
-    assert codes(failure(site.step, second)) == ["idle_member"] and site.touched == ["n2"]
+def test_a_restart_ends_with_the_leader_and_can_be_repeated(formed):
+    site = formed(**WITH_DATA)
+    site.play("restart")
+    assert site.touched == ["n2", "n3", "n1"] and site.ids() == ["n1-4", "n2-2", "n3-3"]
+    leader = site.leader()
+    site.play("restart")
+    assert sorted(site.touched[3:]) == site.names and site.touched[-1] == leader
+    assert site.is_whole() and has_whole_data(site) and site.world.witness.spans == []
+
+
+def test_a_restart_can_be_limited(formed):
+    site = formed()
+    hosts = [{**site.host(name), "in_play": name == "n2"} for name in site.names]
+    assert order(site.task(plan_info, change="restart", hosts=hosts)["plan"]) == [("restart", "n2")]
+
+
+@pytest.mark.parametrize("drain_never_ends", [False, True])
+def test_a_follower_is_drained_before_its_stop(formed, drain_never_ends):
+    site = formed(drain_never_ends=drain_never_ends)
+    result = site.step(site.plan("restart")["steps"][0])
+    assert [action["path"] for action in result["actions"]] == ["/api/v1/nodes/drain/n2-1"]
+    assert site.is_whole()
 
 
 def test_check_mode_sends_nothing(formed):
     site = formed()
+    previous_ids = site.ids()
     results = [site.step(step, check_mode=True) for step in site.plan("restart")["steps"]]
-    assert [action["sent"] for action in results[0]["actions"]] == [False, False]
-    assert all(r["changed"] for r in results) and site.world.get("n1", "/nodes/replacements") == []
+    assert not any(action["sent"] for result in results for action in result["actions"])
+    site.world.advance(60)
+    assert all(result["changed"] for result in results) and site.ids() == previous_ids
 
 
-@pytest.mark.lengthy
-def test_a_record_that_never_ends_stops_the_restart_soon_with_a_whole_cluster(formed):
-    site = formed(founder_retires=False)
-    began = site.world.now
+def test_new_files_reach_every_member(formed):
+    site = formed()
+    site.config = "# new\n"
+    site.play("restart")
+    assert site.is_whole() and {unit.config for unit in site.world.units.values()} == {"# new\n"}
+
+
+def test_files_with_which_a_member_does_not_start_are_rolled_back(formed):
+    site = formed()
+    site.config = BAD_CONFIG
     error = failure(site.play, "restart")
-    assert error.kind == "cannot_replace" and "full_restart" in error.message
-    assert site.is_whole() and site.world.now - began < 90
-    for later in (0, 400):  # before and after the product gives up
-        site.world.advance(later)
-        assert codes(failure(site.play, "restart")) == ["cannot_replace"]
-    assert site.touched == ["n2"] and site.play() == []
-
-
-@pytest.mark.lengthy
-def test_site_warns_of_a_record_that_never_ends(formed):
-    site = formed(founder_retires=False)
-    site.reboot("n3")
-    (result,) = site.play()
-    assert site.is_whole() and "full_restart" in result["warnings"][0]
-
-
-@pytest.mark.parametrize("switch", ["has_replace", "remembers_dead"])
-def test_without_a_reservation_no_host_is_touched(formed, switch):
-    site = formed(**{switch: False})
-    site.reboot("n3")
-    site.world.advance(200)
-    error = failure(site.play)
-    assert codes(error) == ["cannot_replace"] and "full_restart" in error.message
-    assert site.touched == []
+    assert error.kind == "bad_start" and "with its previous files" in error.message
+    assert site.is_whole() and set(site.touched) == {"n2"} and site.world.unit("n2").config == ""
 
 
 @pytest.mark.lengthy
 def test_a_successor_without_a_seat_costs_one_member_only(formed):
     site = formed(address_reusable=False)
-    assert "full_restart" in failure(site.play, "restart").message
+    assert failure(site.play, "restart").kind == "not_present"
     failure(site.play, "restart")
-    assert site.touched == ["n2"] and site.world.witness.spans == []
+    assert set(site.touched) == {"n2"} and site.world.witness.spans == []
 
 
 def test_no_member_stops_after_another_has_died(formed):
     site = formed(5)
     first = site.plan("restart")["steps"][0]
-    site.reboot("n4")
+    site.shut_down("n4")
     assert codes(failure(site.step, first)) == ["vacant_seat"] and site.touched == []
 
 
-def test_no_member_stops_without_answers(formed):
-    site = formed()
-    first = site.plan("restart")["steps"][0]
+@pytest.mark.parametrize(("change", "remove"), [("restart", []), ("remove", ["n4", "n5"])])
+def test_no_member_stops_without_answers(formed, change, remove):
+    site = formed(5)
+    first = site.plan(change, remove=remove)["steps"][0]
     for name in site.names:
         site.world.switch(name, hang=True)
     assert codes(failure(site.step, first)) == ["no_majority"] and site.touched == []
 
 
-@pytest.mark.lengthy
 def test_an_id_that_an_earlier_run_has_started_never_starts_again(formed):
+    site = formed(never_swaps=True)
+    site.shut_down("n3")
+    for _run in range(2):
+        assert failure(site.play).kind == "not_present"
+        site.shut_down("n3")
+    started = [launch.node_id for launch in site.world.unit("n3").starts]
+    assert len(set(started)) == len(started) >= 3
+
+
+def test_a_successor_that_dies_before_it_has_a_seat_is_replaced(formed):
     site = formed()
-    site.reboot("n3")
-    site.cut("n3")
-    failure(site.play)
-    (step,) = site.plan()["steps"]
-    site.reboot("n3")
-    assert failure(site.step, step).kind == "not_present" and site.touched == ["n3"]
-
-
-def test_a_reservation_that_expires_soon_stops_no_member(formed):
-    site = formed()
-    site.world.request("n1", "POST", "/api/v1/nodes/replace/n2-1", {"replacement": "n2-7"})
-    site.world.advance(570)
-    assert order(site.plan("restart"))[:2] == [("restart", "n2-7"), ("restart", "n3-8")]
-    assert codes(failure(site.play, "restart")) == ["replacing"] and site.touched == []
-
-
-def test_a_successor_that_dies_on_trial_is_replaced(formed):
-    site = formed()
-    site.world.request("n1", "POST", "/api/v1/nodes/replace/n2-1", {"replacement": "n2-2"})
-    site.world.stop("n2")
-    site.world.start_node("n2", "n2-2")
-    site.world.advance(15)
-    site.reboot("n2")
-    site.world.advance(60)
-    assert site.world.get("n1", "/nodes/replacements")[0]["phase"] == "FAILED_KEPT_BOTH"
+    site.crash("n2")
+    site.world.until(lambda: "n2" in site.world.running)
+    site.world.advance(4)
+    site.shut_down("n2")
     site.play()
     assert site.ids() == ["n1-1", "n2-3", "n3-1"] and site.is_whole()
 
 
 @pytest.mark.lengthy
-@pytest.mark.parametrize("change", ["start", "full_restart"])
+@pytest.mark.parametrize("change", ["start", "full_restart", "restart", "add", "remove"])
 def test_a_play_that_is_killed_anywhere_goes_on(formed, change):
-    for moment in itertools.count():
-        site = formed(stride=10)
-        site.reboot("n3")
+    options = {"remove": ["n1", "n3"]} if change == "remove" else {}
+    for moment in itertools.count(step=2 if change == "restart" else 1):
+        site = formed(5 if change == "remove" else 3, stride=10)
+        if change in ("start", "full_restart"):
+            site.shut_down("n3")
+        if change == "add":
+            site.names += ["n4", "n5"]
         site.kill_in = moment
         try:
-            site.play(change)
+            site.play(change, **options)
             break
         except Killed:
-            pass
-        try:
-            site.play(change)
-        except AetherError as error:  # the host has noted the reserved id, and not started it
-            assert codes(error) == ["replacing"] and "n3" not in site.world.running
-            site.world.advance(610)
-            site.play(change)
-        assert site.is_whole()
-    assert moment > 8
+            site.play(change, **options)
+        assert site.is_whole() and site.seats() == (len(site.names),) * 2
+    assert moment > 4
+
+
+# --- the copies of the data
+
+
+def test_no_member_stops_while_another_has_a_damaged_copy(formed):
+    site = formed(**WITH_DATA)
+    damaged = site.damage_a_copy(ORDERS)
+    other = max(set(site.names) - {damaged})
+    previous_ids = site.ids()
+    for state in ("stopped", "restarted"):
+        assert "copy_damaged" in codes(failure(site.task, node, name=other, state=state))
+    assert "copy_damaged" in codes(failure(site.task, drain, name=other))
+    assert site.ids() == previous_ids and not site.world.unit(other).is_held()
+
+
+def test_a_restart_ends_only_when_the_new_copies_are_filled(formed):
+    site = formed(**WITH_DATA, copy_time=25)
+    site.step(site.plan("restart")["steps"][0])
+    assert has_whole_data(site)
+
+
+@pytest.mark.parametrize("reads_logs", [True, False])
+def test_site_cures_a_damaged_copy(formed, reads_logs):
+    site = formed(**WITH_DATA)
+    site.reads_logs = reads_logs
+    damaged = site.damage_a_copy(ORDERS)
+    site.play()
+    assert site.touched == [damaged] and site.is_whole() and has_whole_data(site)
+
+
+@pytest.mark.parametrize("reads_logs", [True, False])
+def test_a_step_cures_the_copy_that_it_has_damaged(formed, reads_logs):
+    site = formed(**WITH_DATA)
+    site.reads_logs = reads_logs
+    site.world.damage_copy(ORDERS, 0, "n2-2")
+    site.step(site.plan("restart")["steps"][0])
+    assert site.touched == ["n2", "n2"] and site.is_whole() and has_whole_data(site)
+
+
+# --- a cluster of release 0.15.0
+
+
+@pytest.fixture
+def unconverted():
+    site = Site()
+    site.form_without_adapter()
+    return site
+
+
+@pytest.mark.parametrize(("change", "new"), [("restart", []), ("add", ["n4", "n5"])])
+def test_without_the_adapter_a_change_is_refused_before_any_stop(unconverted, change, new):
+    unconverted.names += new
+    error = failure(unconverted.play, change)
+    assert codes(error) == ["no_adapter"] and "full_restart" in error.message
+    assert unconverted.touched == [] and unconverted.ids() == ["n1-1", "n2-1", "n3-1"]
+
+
+@pytest.mark.parametrize(("module", "state"), [(drain, "drained"), (node, "restarted")])
+def test_no_member_is_drained_that_could_not_come_back(unconverted, module, state):
+    assert "[no_adapter]" in failure(unconverted.task, module, name="n2", state=state).message
+    unconverted.world.advance(60)
+    assert unconverted.is_whole()
+
+
+def test_one_full_restart_converts_the_cluster(unconverted):
+    assert unconverted.play() == []
+    unconverted.play("full_restart")
+    unconverted.play("restart")
+    assert unconverted.is_whole() and unconverted.world.witness.complaints() == []
 
 
 # --- the modules
 
 
-def test_a_node_does_not_start_without_a_plan(formed):
+def test_a_node_restarts_without_a_plan(formed):
     site = formed()
-    assert not site.task(node, name="n2", state="started")["changed"]
-    assert "rolling_restart" in failure(site.task, node, name="n2", state="restarted").message
-    assert site.touched == []
+    assert not site.task(node, name="n2", state="started")["changed"] and site.touched == []
+    assert site.task(node, name="n2", state="restarted")["changed"]
+    assert site.is_whole() and site.ids() == ["n1-1", "n2-2", "n3-1"]
 
 
 def test_a_stop_keeps_the_majority_and_can_be_awaited(formed):
@@ -400,46 +523,63 @@ def test_a_stop_keeps_the_majority_and_can_be_awaited(formed):
 def test_a_drain_ends_the_process_and_site_brings_the_member_back(formed):
     site = formed()
     assert site.task(drain, name="n3", check_mode=True)["changed"] and site.is_whole()
-    result = site.task(drain, name="n3")
-    assert result["changed"] and "cannot be undone" in result["msg"]
+    assert site.task(drain, name="n3")["changed"]
     assert site.world.exit_code("n3") == 2 and not site.task(drain, name="n3")["changed"]
-    assert "no_margin" in codes(failure(site.task, drain, name="n2"))
+    assert "unhealthy" in codes(failure(site.task, drain, name="n2"))
+    assert "no_margin" in codes(failure(site.task, drain, name="n2", allow=["unhealthy"]))
     site.play()
     assert site.is_whole()
 
 
-@pytest.mark.parametrize("options", [{"state": "active"}, {"hold": False}, {"make_room": True}])
-def test_what_has_no_meaning_for_a_drain_is_refused(formed, options):
+@pytest.mark.parametrize("name", ["n1", "n3"], ids=["leader", "follower"])
+def test_a_drain_holds_over_a_reboot_until_the_member_is_activated(formed, name):
     site = formed()
-    assert codes(failure(site.task, drain, name="n3", **options)) == ["no_meaning"]
-    assert not site.task(drain, state="settled")["changed"] and site.is_whole()
+    site.task(drain, name=name)
+    site.reboot(name)
+    site.world.advance(300)
+    assert name not in site.world.running
+    assert site.task(drain, name=name, state="active")["changed"] and site.is_whole()
+    assert not site.task(drain, name=name, state="active")["changed"]
+    assert not site.task(drain, state="settled")["changed"]
 
 
-@pytest.mark.lengthy
-def test_no_member_is_drained_that_could_not_come_back(formed):
-    site = formed(founder_retires=False)
-    site.reboot("n3")
-    site.play()
-    assert codes(failure(site.task, drain, name="n2")) == ["cannot_replace"]
-
-
-@pytest.mark.lengthy
-def test_the_leader_is_drained_if_the_product_can(formed):
-    assert formed(leader_in_lifecycle=True).task(drain, name="n1")["changed"]
-    assert "no leader" in failure(formed().task, drain, name="n1").message
-
-
-@pytest.mark.lengthy
-@pytest.mark.parametrize("old", ["n1", "n3"], ids=["leader", "follower"])
-def test_a_member_hands_its_seat_over_to_another_host(formed, old):
+def test_after_a_drain_without_a_hold_the_member_returns_by_itself(formed):
     site = formed()
-    before = site.names
-    after = site.names = [name for name in (*before, "n4") if name != old]
-    (join,) = site.plan("replace", replace=old, confirmed_dead=[old], to_fence=True)["steps"]
-    site.names = before
-    stop = site.task(node, name=old, state="stopped", step={"successor": join["node_id"]})
-    assert stop["actions"][0]["path"] == f"/api/v1/nodes/replace/{old}-1"
-    assert site.world.exit_code(old) == (143 if old == "n1" else 2)  # no leader can be drained
-    site.names = after
-    assert site.step(join)["actions"] == []
-    assert site.is_whole()
+    site.task(drain, name="n3", hold=False)
+    site.world.advance(60)
+    assert "n3" not in site.world.running
+    site.world.until(site.is_whole)
+
+
+@pytest.mark.parametrize(("state", "returns"), [("stopped", False), ("restarted", True)])
+def test_the_launcher_is_held_before_the_drain(formed, state, returns):
+    """The play is killed while the node drains. Only the hold for a restart expires."""
+    site = formed()
+
+    def kill_during_the_drain():
+        if site.world.running["n1"].state.drains:
+            raise Killed
+
+    site.on_pause = kill_during_the_drain
+    with pytest.raises(Killed):
+        site.task(node, name="n3", state=state)
+    site.world.advance(90)
+    assert "n3" not in site.world.running and site.touched == []
+    site.world.advance(90)
+    assert site.is_whole() == returns
+
+
+def test_the_launcher_is_held_before_a_scale_retires_its_node(formed, monkeypatch):
+    site = formed(5)
+    (last,) = begin(site, "remove", 1, remove=["n4", "n5"])
+    holds = []
+    request = site.world.request
+
+    def note_hold(host, method, path, *more):
+        if path.endswith("/cluster/scale"):
+            holds.append(site.world.unit("n5").is_held())
+        return request(host, method, path, *more)
+
+    monkeypatch.setattr(site.world, "request", note_hold)
+    site.step(last)
+    assert holds == [True]

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import shlex
-import subprocess
+from string import Template
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
@@ -17,11 +17,18 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_s
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.launch_rules import (  # noqa: E501
+    Launch,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import Membership
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
+    node_id_of,
     peers_of,
-    with_identity,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.launcher_files import (  # noqa: E501
+    LauncherFiles,
+    parse_members,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     digest,
@@ -45,6 +52,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
+from simrc4 import admission
 from simrc4.testing import Cluster
 from simrc4.world import World
 from support.clusters.fakes import parameters
@@ -63,23 +71,27 @@ def files_of(name, variables, **of_step):
     step = {"node": name, "node_id": name + "-4", "api": "rc4", "action": "form"}
     step.update(entries=ENTRIES, endpoints=[], repositories=["local"], **of_step)
     service = NodeFiles({**SECRET, **variables}, MemberStep.from_data(step)).service()
-    assert service["enabled"] is False
+    assert service["enabled"] is True
     return {file["path"]: text_of(file) for file in service["files"]}
 
 
-def command_of(files):
+def command_of(files, launch=None):
+    """Return the command as systemd runs it after this choice of the launcher."""
     unit = files["/etc/systemd/system/aether.service"]
-    return shlex.split(re.search("^ExecStart=(.*)", unit, re.M)[1])
+    line = re.search("^ExecStart=(.*)", unit, re.M)[1]
+    return shlex.split(Template(line).substitute(launch.variables()) if launch else line)
 
 
 def start(world, name, variables):
     files = files_of(name, variables)
     world.disks[name].files.update({path: text.encode() for path, text in files.items()})
+    for path in (admission.CLASS, admission.SERVICE):
+        world.disks[name].files[f"/opt/aether/current/admission/{path}"] = b"OwnHosts"
     world.disks[name].read_only = ["/data"]
     lines = files["/etc/aether/aether.env"] + files["/etc/aether/secrets.env"]
     environment = environment_of(files["/etc/systemd/system/aether.service"])
     environment.update(word.split("=", 1) for word in shlex.split(lines))
-    world.start(name, command_of(files), environment)
+    world.start(name, command_of(files, Launch(f"{name}-4", ENTRIES)), environment)
 
 
 @pytest.mark.parametrize(
@@ -119,50 +131,57 @@ def test_an_open_api_is_noticed_before_there_is_a_leader(reads_management_mode):
                 verify_start(session, "n1", {"running": True}, wanted)
 
 
-def test_a_replacement_is_absent_from_its_peer_list_and_its_host_still_knows_it():
+def test_a_joiner_is_absent_from_its_peers_and_its_genesis_voters():
     files = files_of("n3", {}, action="join", seats=5)
     unit = files["/etc/systemd/system/aether.service"]
-    assert command_of(files)[-1] == "--peers=" + ",".join(ENTRIES[:2])
-    wanted = {"AETHER_ROLE": "core", "AETHER_ADVERTISE_HOST": "n3", "CORE_MAX": "5"}
-    assert environment_of(unit) == wanted and peers_of(unit) == ENTRIES
-    assert environment_of(with_identity(unit, "n3-9", ENTRIES))["CORE_MAX"] == "3"
-    assert "=/var/lib/aether/storage/ids/n3-4/data " in unit and "TimeoutStopSec=40\n" in unit
+    command = command_of(files, Launch("n3-7", ENTRIES[:2]))
+    assert command[-1] == "--peers=" + ",".join(ENTRIES[:2])
+    assert "-Daether.cluster.genesis_voters=n1-4,n2-4" in command
+    assert [word for word in command if word.startswith("--node-id")] == ["--node-id=n3-7"]
+    assert "-Daether.storage.defaultRoot=/var/lib/aether/storage/ids/n3-7/data" in command
+    wanted = {"AETHER_ROLE": "core", "AETHER_ADVERTISE_HOST": "n3", "CORE_MAX": "9"}
+    assert environment_of(unit) == wanted
+    assert "TimeoutStopSec=40\n" in unit
 
 
-def test_a_node_with_the_shared_storage_root_of_version_0_5_needs_no_restart():
-    wanted = command_of(files_of("n1", {}))
-    new = ("-Daether.", "--advertise-host")
-    command = [word for word in wanted if not word.startswith(new)]
-    command.insert(1, "-Daether.storage.defaultRoot=/var/lib/aether/storage")
-    seen = {"command": command, "peers": ENTRIES, "release": "", "changed_since_start": []}
-    host = Host.from_data({"seen": seen, "wanted": {"arguments": wanted[1:]}})
+def test_a_host_knows_its_member_and_the_others(tmp_path):
+    files = files_of("n3", {"aether_install_dir": str(tmp_path)})
+    lines = [f"{name} {name}:8090 http://{name}:8080 http://{name}:8095" for name in NAMES]
+    LauncherFiles(str(tmp_path)).write_members(parse_members(lines))
+    unit = files["/etc/systemd/system/aether.service"]
+    assert node_id_of(unit) == "n3"
+    assert peers_of(unit) == ["n1:n1:8090", "n2:n2:8090", "n3:n3:8090"]
+
+
+def test_the_choices_of_the_launcher_are_no_reason_for_a_restart():
+    files = files_of("n1", {})
+    command = command_of(files, Launch("n1-9", ENTRIES[1:]))
+    seen = {"command": command, "peers": ENTRIES, "has_launcher": True}
+    host = Host.from_data({"seen": seen, "wanted": {"arguments": command_of(files)[1:]}})
     assert not list(comparison.not_applied(host))
 
 
-def test_systemd_never_starts_it_by_itself():
-    unit = files_of("n1", {})["/etc/systemd/system/aether.service"]
-    assert "\nRestart=no\n" in unit and "[Install]" not in unit
-    assert "\nExecStartPre=/bin/sh /opt/aether/note-id.sh n1-4\n" in unit
+def test_systemd_starts_it_by_itself_and_only_through_the_launcher():
+    files = files_of("n1", {})
+    unit = files["/etc/systemd/system/aether.service"]
+    program = "/opt/aether/launcher/aether_launcher.py"
+    assert "\nRestart=always\n" in unit and "\n[Install]\n" in unit
+    assert re.search(rf"^ExecStartPre=/.* {program} prepare n1$", unit, re.M)
+    assert re.search(rf"^ExecStartPost=-/.* {program} watch n1$", unit, re.M)
+    assert program in files
 
 
-def test_a_host_starts_once_with_each_id_and_keeps_the_folder_of_the_last(tmp_path):
-    script, folders = (
-        files_of("n1", {})["/opt/aether/note-id.sh"],
-        tmp_path / "storage/ids",
-    )
-
-    def starts(node_id):
-        command = ["sh", "-c", script, "note-id", node_id]
-        return subprocess.run(command, cwd=tmp_path, capture_output=True).returncode == 0
-
-    for node_id in ("n1-10", "n1-1", "n1-12"):
-        assert starts(node_id)
-        (folders / node_id / "wal").mkdir(parents=True)
-    assert not starts("n1-12") and not starts("n1-10")
-    assert sorted(path.name for path in folders.iterdir()) == ["n1-1", "n1-12"]
-    (tmp_path / "used-ids").unlink()
-    (tmp_path / "used-ids").mkdir()
-    assert not starts("n1-13")  # it cannot be noted
+@pytest.mark.parametrize(
+    ("config", "part"),
+    [
+        ({"cloud": {"provider": "aws"}}, "admission adapter"),
+        ({"cloud": {"compute": {"region": "a"}}}, "admission adapter"),
+        ({"cluster": {"genesis_voters": "n1-1"}}, "the launcher sets it"),
+    ],
+)
+def test_what_the_adapter_and_the_launcher_need_cannot_be_configured(config, part):
+    findings = node_findings({**SECRET, "aether_config": config}, "rc4", Membership(NAMES))
+    assert part in " ".join(findings)
 
 
 @pytest.mark.parametrize(
@@ -204,14 +223,15 @@ def test_the_preflight_knows_members_by_their_names():
     assert (entry["facts"]["node_id"], entry["facts"]["peers"][1]) == ("n1", "n2:n2:8090")
 
 
-def test_a_running_node_is_compared_with_its_own_id():
+def test_a_running_node_is_compared_with_the_files_of_its_start():
     files = files_of("n1", {})
-    seen = {"peers": ENTRIES, "node_id": "n1-4", "default_group": "aether"}
+    peers = [f"{name}:{name}:8090" for name in NAMES]
+    seen = {"peers": peers, "node_id": "n1", "default_group": "aether", "has_launcher": True}
     seen.update(repositories=["local"], jar_releases={"current": {"generation": "rc4"}})
     digests = {path: digest(text) for path, text in files.items() if "/etc/aether" in path}
     wanted = wanted_node(SECRET, "n1", {**seen, "digests": digests})
     assert (wanted["arguments"], wanted["digests"]) == (command_of(files)[1:-1], digests)
-    assert wanted["enabled"] is False
+    assert wanted["enabled"] is True
 
 
 @pytest.mark.parametrize(

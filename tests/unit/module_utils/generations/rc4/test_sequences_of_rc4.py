@@ -17,13 +17,10 @@ from support.plays.rc4_plays import Killed, Site
 
 SEQUENCES = int(os.environ.get("AETHER_SEQUENCES", "20"))
 EVENTS = 8
-# How often the answer is yes. Where no member can be replaced, little happens.
+# How often the answer is yes.
 QUESTIONS = {
-    "founder_retires": 0.6,
-    "address_reusable": 0.8,
     "remembers_dead": 0.7,
     "leader_in_lifecycle": 0.5,
-    "has_replace": 0.85,
     "open_without_app_port": 0.5,
     "blank_role_is_core": 0.3,
     "keeps_surplus": 0.5,
@@ -39,7 +36,8 @@ def fault(site, chance):
     elif kind == "cut":
         site.cut(*chance.choice([some, [some], some[:1]]))
     else:
-        site.reboot(*(some if kind == "reboots" else some[:1]))
+        end = chance.choice([site.reboot, site.crash, site.shut_down])
+        end(*(some if kind == "reboots" else some[:1]))
 
 
 def play(site, chance):
@@ -65,31 +63,24 @@ def play(site, chance):
 def follow_advice(site):
     """Runs site, and what its messages name."""
     named = []
-    for _attempt in range(3):
+    for _attempt in range(4):
         try:
-            site.play()
+            site.play("add" if "[grow]" in "".join(named[-1:]) else "start")
             return
         except AetherError as error:
             named.append(error.message)
-            if "[grow]" in error.message:
-                site.play("add")
-            elif "[in_between]" in error.message:
-                site.world.advance(60)
-                site.reboot(*re.findall(r"n\d", error.message))
-            elif "[replacing]" in error.message or error.kind == "not_present":
-                site.world.advance(610)
-            else:
-                break
-    assert "full_restart" in named[-1]
-    site.play("full_restart")
+            site.world.advance(60)
+            if "[in_between]" in error.message:
+                site.shut_down(*re.findall(r"n\d", error.message))
+    raise AssertionError(named)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("seed", range(SEQUENCES))
 def test_no_id_twice_and_no_downtime_that_was_not_announced(seed):
     chance = random.Random(seed)
     answers = {name: chance.random() < share for name, share in QUESTIONS.items()}
     site = Site(chance.choice([3, 3, 5]), seed, stride=12, **answers)
-    site.repeated = chance.random() < 0.8  # also where it is not true
     site.play()
     for _event in range(EVENTS):
         chance.choice([fault, play])(site, chance)

@@ -81,11 +81,8 @@ def test_a_cluster_that_waits_to_form(cluster):
     ]
 
 
-def test_a_replacement_that_is_open_and_then_blocks_others(cluster):
+def test_seats_that_are_open(cluster):
     cluster.form(3)
-    cluster.request("n1", "POST", "/api/v1/nodes/replace/n3-1", {"replacement": "n3-2"})
-    assert advised(cluster) == [("The cluster replaces", "")]
-    cluster.stop("n3")
-    cluster.start_node("n3", "n3-2")
-    cluster.until(lambda: "KEPT_BOTH" in str(cluster.get("n1", "/nodes/replacements")), 600)
-    assert advised(cluster) == [("The cluster's replac", "full_restart")]
+    version = cluster.get("n1", "/cluster/config")["configVersion"]
+    cluster.request("n1", "POST", "/api/v1/cluster/scale", {"count": 5, "expectedVersion": version})
+    assert advised(cluster) == [("A growth is unfinish", "site")]

@@ -45,7 +45,7 @@ def test_the_unit_says_where_the_files_are_and_all_of_them_go(host, api):
     (host.root / "lib/aether/.m2/repository").symlink_to(host.root / "lib/aether/repository")
     host.write("elsewhere/repository/other.jar")
     part = host.node(data_dir=str(host.root / "elsewhere"))
-    assert part.facts["fresh_ids"] is (api == "rc4")
+    assert not part.facts["fresh_ids"]  # a unit with a launcher has the member's name
     shown = ["aether.former", "etc/aether", "lib/aether", "opt/aether", "units/aether.service"]
     assert removal.paths_of(part) == ([str(host.root / path) for path in shown], [])
     removal.remove(host.module, part)

@@ -1131,7 +1131,7 @@ def on_n2(plays, **seen):
 @case("down", Rc4)
 @case("down", Rc4, standby=True)
 def rebooted(rc4):
-    rc4.site.reboot("n3")
+    rc4.site.shut_down("n3")
     rc4.world.advance(30)
     yield
 
@@ -1163,55 +1163,42 @@ def all_hang_and_not_saved(rc4):
     yield
     with pytest.raises(AetherError, match=r"\[hung\]"):
         rc4.run("pragmatica.aether.site")
-    rc4.site.reboot(*rc4.names)
+    rc4.site.shut_down(*rc4.names)
     rc4.run("pragmatica.aether.site")
 
 
 @case("halted", Rc4)
 def power_cut(rc4):
-    rc4.site.reboot(*rc4.names)
+    rc4.site.shut_down(*rc4.names)
     yield
 
 
 @case("halting", Rc4)
 def majority_rebooted(rc4):
-    rc4.site.reboot("n2", "n3")
+    rc4.site.shut_down("n2", "n3")
     yield
 
 
 @case("forming", Rc4)
 def start_interrupted(rc4):
-    rc4.site.reboot(*rc4.names)
+    rc4.site.shut_down(*rc4.names)
     rc4.site.step(rc4.site.plan()["steps"][0])
     rc4.world.advance(10)
     yield
 
 
-@case("replacing", Rc4)
-def reserved_and_interrupted(rc4):
-    rc4.world.request("n1", "POST", "/api/v1/nodes/replace/n3-1", {"replacement": "n3-2"})
-    yield
-    rc4.world.advance(700)
-
-
-@case("cannot_replace", Rc4, founder_retires=False)
-def replacement_used_up(rc4):
-    rc4.site.reboot("n3")
-    rc4.run("pragmatica.aether.site")
+@case("open_seats", Rc4)
+def growth_interrupted(rc4):
+    rc4.site.names = [*rc4.names, "n4", "n5"]
+    plan = rc4.site.plan("add")
+    rc4.site.admit(plan)
+    rc4.site.step(plan["steps"][0])
     yield
 
 
-@case("cannot_replace", Rc4, founder_retires=False)
-def hangs_without_a_replacement(rc4):
-    next(replacement_used_up(rc4))
-    rc4.world.switch("n2", hang=True)
-    yield
-
-
-@case("idle_member", Rc4, replacements_get_slices=False)
-def replacement_without_slices(rc4):
-    rc4.site.reboot("n3")
-    rc4.run("pragmatica.aether.site")
+@case("no_adapter", Rc4)
+def installed_without_the_adapter(rc4):
+    rc4.drift = {name: {"lacks_adapter": True} for name in rc4.names}
     yield
 
 
@@ -1220,7 +1207,7 @@ ENTITIES = {"streams": "entity:orders/2", "stream_rate": 2.0}
 
 @case("copy_missing", Rc4, **ENTITIES)
 def holder_of_a_copy_ends(rc4):
-    rc4.site.reboot("n3")
+    rc4.site.shut_down("n3")
     rc4.world.advance(60)
     yield
 
@@ -1233,9 +1220,10 @@ def copy_stops_following(rc4):
 
 @case("data_not_served", Rc4, streams="entity:orders/16")
 def idle_owner_ends(rc4):
-    rc4.site.reboot("n3")
+    rc4.site.shut_down("n3")
     rc4.world.advance(60)
-    yield
+    with mock.patch.object(copy_reading, "REREAD_PAUSES", ()):  # else the new owner serves in time
+        yield
 
 
 @case("copies_unread", Rc4, **ENTITIES)
@@ -1259,7 +1247,7 @@ def two_seats_left_the_inventory(rc4):
 
 @case("not_removed", Rc4, size=5)
 def two_seats_terminated(rc4):
-    rc4.site.reboot("n4", "n5")
+    rc4.site.shut_down("n4", "n5")
     rc4.site.names = rc4.names[:3]
     rc4.world.advance(60)
     yield
@@ -1267,7 +1255,7 @@ def two_seats_terminated(rc4):
 
 @case("not_replaced", Rc4)
 def seat_terminated_and_a_new_host(rc4):
-    rc4.site.reboot("n2")
+    rc4.site.shut_down("n2")
     rc4.site.names = ["n1", "n3", "n4"]
     rc4.world.advance(60)
     yield
