@@ -20,7 +20,10 @@ from .node import Node
 from .seats import Seats
 
 ANEW = "site bootstraps the cluster, and restores the saved state."
-HALTED = "The cluster has halted: no node runs. It lost its majority, or its power. " + ANEW
+HALTED = (
+    "The cluster has halted: no node runs. It lost its majority, or its power. It forms again by"
+    " itself only if all hosts are up, and no application keeps data in the nodes. Otherwise "
+) + ANEW
 FORMING = "The cluster waits to form, and needs every member for that. Waiting: %s."
 HALTS = "The cluster has no majority, so %s will halt. Then " + ANEW
 REBOOTED = (

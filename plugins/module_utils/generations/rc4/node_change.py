@@ -57,6 +57,8 @@ class NodeChange:
         if step.lost:
             text = "%s failed or is unreachable. No further host is changed."
             raise AetherError("lost_host", text % ", ".join(step.lost))
+        if step.seats and step.action in ("restart", "stop") and not session.check_mode:
+            self.process.wait_for_majority()
         if session.check_mode:
             text = self.predict()
         elif self.state == "stopped":
@@ -252,9 +254,16 @@ class NodeChange:
         return " Its launcher tries again. Fix the cause, and run the playbook again."
 
     def close_seats(self, count: int) -> str:
-        """While seats are open, no dead seat heals."""
-        self.process.change_service({"state": "stopped", "enabled": False})
-        resize(self.session, count)
+        """While seats are open, no dead seat heals. A joiner that stays could take one later."""
+        session = self.session
+        stopped = {"state": "stopped", "enabled": False}
+        partners = [name for name in self.step.peers[count:] if name != self.name]
+        self.process.change_service(stopped)
+        resize(session, count)
+        for name in partners:
+            with settling.on_host_of(session, name):
+                if session.on_host:
+                    MemberProcess(session, name).change_service(stopped)
         return f" {self.name} is stopped, and the cluster keeps its {count} members."
 
     def restore_files(self) -> str:

@@ -24,9 +24,12 @@ class Process:
     seen_at: float  # by the monotonic clock
     was_in_sync: bool
     may_be_stopped: bool  # a playbook has held the lock since that answer
+    node_id: str  # empty unless each process has its own
 
-    def has_ended(self, uptime: float, now: float) -> bool:
+    def has_ended(self, node_id: str, uptime: float, now: float) -> bool:
         """In a crash loop, each poll may meet another process of a higher age."""
+        if node_id:
+            return node_id != self.node_id
         return uptime < self.uptime or uptime + SLACK < now - self.seen_at
 
 
@@ -43,15 +46,17 @@ class Restarts:
             processes = self._processes.items()
             self._processes = {node: replace(each, may_be_stopped=True) for node, each in processes}
         for view in look.answering:
-            if view.uptime is None:
+            node_id = view.processes.own if view.processes else ""
+            if view.uptime is None and not node_id:  # a joiner without a seat may show only its id
                 continue
+            uptime = view.uptime or 0
             is_in_sync = look.members[view.id].in_sync
             previous = self._processes.get(view.id)
-            if previous and previous.has_ended(view.uptime, now):
+            if previous and previous.has_ended(node_id, uptime, now):
                 self.counts[view.id] += _is_unplanned(previous, keepers)
             elif previous:
                 is_in_sync = is_in_sync or previous.was_in_sync
-            self._processes[view.id] = Process(view.uptime, now, is_in_sync, keepers.is_locked)
+            self._processes[view.id] = Process(uptime, now, is_in_sync, keepers.is_locked, node_id)
 
 
 def _is_unplanned(ended: Process, keepers: KeepersWord) -> bool:
