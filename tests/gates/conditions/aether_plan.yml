@@ -246,6 +246,11 @@ roles/aether_plan/tasks/replace.yml:
   Refuse to stop a node that is not the member to replace:
     accepts: {aether__problem: ''}
     refuses: {aether__problem: It runs n2.}
+  Refuse to stop a member whose successor could not join:
+    accepts:
+      - {aether__old.lacks_adapter: false, aether__old.active: true}
+      - {aether__old.lacks_adapter: true, aether__old.active: false}
+    refuses: {aether__old.lacks_adapter: true, aether__old.active: true}
   Refuse a successor with another cluster secret:
     runs: {aether__old.last_id: n3-1}
     skips: {aether__old.last_id: null}
