@@ -338,7 +338,10 @@ def direct_launcher(module: Any, wanted: str) -> None:
     """Disarm the launcher, or arm it again."""
     files = LauncherFiles(module.params["install_dir"])
     if not has_launcher(read_text(UNIT % module.params["service"])):
-        text = "The node on this host has no launcher, so it could not return. Run status."
+        text = (
+            "The node on this host has no launcher, so it could not return. One full_restart, with"
+            " a downtime, or one switchover converts the cluster."
+        )
         module.fail_json(msg=with_code(text, "no_adapter"))
     if module.check_mode:
         return

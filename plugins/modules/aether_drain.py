@@ -24,8 +24,8 @@ description:
     nowhere to go, and you need O(make_room=true).
   - The task refuses an unsafe drain. It then lists all reasons, each with the option that overrides
     it. If a drain cannot be finished, the task undoes it, and fails with the reason for each slice.
-  - The drained node keeps running. B(On Aether 1.0.0-rc4, however, a drain ends the node's process.)
-    There, O(state=active) starts a new one.
+  - The drained node keeps running. B(On Aether 1.0.0-rc4, however, a drain ends the node's
+    process.) There, O(state=active) starts a new one.
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
@@ -43,8 +43,8 @@ notes:
     O(intent_path). The next run finishes or undoes an interrupted drain, also on another
     controller, and reports that in RV(abandoned). For the hosts it needs the inventory, ssh and
     root, and must run on the controller.
-  - On Aether 1.0.0-rc4, the task also changes the member's service. So it needs the member's host in
-    the inventory and root there, and must run on the controller, without C(async).
+  - On Aether 1.0.0-rc4, the task also changes the member's service. So it needs the member's host
+    in the inventory and root there, and must run on the controller, without C(async).
   - On that version, the task is refused while a copy of an entity, a stream or a durable topic is
     missing. The slices start elsewhere only after the node has ended. O(make_room), O(timeout) and
     V(settled) have no effect, and O(allow) overrides only V(only_instance) and V(unhealthy).

@@ -126,7 +126,8 @@ def test_serial_plays_stop_on_a_failed_and_on_an_unreachable_host():
         steps = [{"host": "n1", "play": 1, "action": "form"}, {"host": "n2", "play": 1, "action": action}]
         hostvars = {"n1": {"aether__plan": {"plan": {"at": 1, "api": "v1", "generation": generation, "steps": steps}}}}
         serial = jinja.from_string(str(play["serial"])).render(hostvars=hostvars)
-        assert (serial, play["max_fail_percentage"]) in (("1", 0), ("[1]", 0)), play["name"]
+        batches = set(serial.strip("[]").split(", "))
+        assert (batches, play["max_fail_percentage"]) == ({"1"}, 0), play["name"]
 
 
 def test_every_playbook_fails_without_the_cluster():

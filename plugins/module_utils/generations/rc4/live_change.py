@@ -26,7 +26,7 @@ STOPS_AND_SHRINKS = (
 
 def growth_steps(joiners: Sequence[str], seated: Sequence[str], seats: int) -> list[Step]:
     """Return the starts of these nodes, beside the ``seated`` ones in a cluster of ``seats``."""
-    steps = []
+    steps: list[Step] = []
     peers = list(seated)
     for name in joiners:
         peers.append(name)

@@ -16,7 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.
     Partition,
     names_of_streams,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.copy_reading import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.copy_reading import (  # noqa: E501
     PROBATION,
     STALLED,
     CopyHistory,
