@@ -10,11 +10,13 @@ import ast
 from pathlib import PurePosixPath
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program import (
+    SHARED,
+    program_files,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     EXPORTER,
     KEEPER,
-    SHARED,
-    program_files,
 )
 
 PROGRAMS = pytest.mark.parametrize("program", [KEEPER, EXPORTER], ids=["keeper", "exporter"])
