@@ -15,6 +15,7 @@ from ...basics.errors import AetherError, Data
 from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
 from ...cluster.placement import only_on
+from ...cluster.refusals import found
 from ...operations.ending import finished_first
 from ...operations.members.plan_checks import migrating
 from ...operations.session import Session, common_result
@@ -72,6 +73,15 @@ class MemberProcess:
         session.wait(may_stop, 0.0 if session.check_mode else GATE_TIMEOUT)
         if refusals:
             raise self.refused(refusals)
+
+    def wait_for_majority(self) -> None:
+        """Raises AetherError (``refused``). A silent member passes the gate, but may still vote."""
+
+        def poll() -> Polled:
+            return self.session.observe().holds("majority"), "Waiting for a healthy majority."
+
+        if not self.session.wait(poll, GATE_TIMEOUT).met:
+            raise self.refused(found(no_majority=self.session.last.why_not("majority")))
 
     def disarm(self, launcher: str) -> None:
         """Keep the launcher from starting it again, and check once more that it may stop."""

@@ -216,6 +216,9 @@ class Planner:
         if want.change in ("start", "restart"):
             restarts += [name for name in want.damaged if name not in (*restarts, *seatless)]
         steps = LiveChange(seats, want, joiners, restarts).steps()
+        joins = [step for step in steps if step.action == "join" and not step.only_resizes]
+        if want.remove and joins and joins[-1].awaits_partner:  # open seats allow no stop
+            refuse(grow=[name for name in joiners if name not in voting])
         if steps and want.without_adapter:
             refuse([refusal("no_adapter", ", ".join(want.without_adapter))])
         # Any member may lead when a node with a new name or address joins, so each must list it.

@@ -149,7 +149,10 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
 
 def _outdated_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
     """Find those that only a restart corrects. Each playbook renews the list of a launcher."""
-    return {} if host.state.has_launcher else former_addresses(host, hosts)
+    former = former_addresses(host, hosts)
+    if host.state.has_launcher:  # only its own address is in its unit
+        return {node: place for node, place in former.items() if node == host.id}
+    return former
 
 
 def of_services(host: Host) -> Iterator[Finding]:
