@@ -230,7 +230,7 @@ rehearse:
     elements: str
     default: []
     description: >-
-      JVM options for the three temporary nodes of C(rehearse). These nodes do not get
+      JVM options for the temporary nodes of C(rehearse). These nodes do not get
       O(aether_java_options), because those may name ports and files of a real member.
 deploy:
   aether_check_path:

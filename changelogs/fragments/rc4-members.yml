@@ -7,6 +7,8 @@ major_changes:
   - On Aether 1.0.0-rc4, a node returns by itself after a crash or a reboot. A cluster that has halted
     forms again by itself if all its hosts are up, and its applications have no such data.
 minor_changes:
+  - On Aether 1.0.0-rc4, ``rehearse`` tries the admission adapter, a growth, a restart, a removal and the
+    copies of a stream.
   - On Aether 1.0.0-rc4, a play with the role ``aether_roll`` forms, grows and restarts a cluster.
   - aether_drain - on Aether 1.0.0-rc4, ``state=active`` starts a drained member again, and ``hold=false``
     and ``make_room=true`` are accepted.

@@ -140,6 +140,8 @@ def main() -> None:
     of_keeper = keeper_ports(module)
     errors = listen_on_free(ports, given) + listen_on_free(of_keeper, given)
     command = " ".join(service.command_of(unit))
+    if has_launcher(unit["ExecStart"]):  # its process has the members as they were at its start
+        command = unit["ExecStart"]
     manager = next(filter(shutil.which, PACKAGE_MANAGERS), "")
     found = runtimes_of(module)
     module.exit_json(

@@ -191,9 +191,9 @@ options:
   launcher:
     description:
       - Without O(state), whether the launcher of a node of 1.0.0-rc4 may start it again.
-      - V(paused) ends after two minutes. A stop implies V(held), and a start V(armed).
+      - V(paused) ends after 200 s. A stop holds the launcher until a start.
     type: str
-    choices: [armed, paused, held]
+    choices: [armed, paused]
   process:
     description:
       - A node that runs without systemd, as M(pragmatica.aether._aether_adopt_info) returns it.
@@ -300,7 +300,7 @@ FILES = {
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {
     "state": {"choices": list(COMMANDS)},
-    "launcher": {"choices": ["armed", "paused", "held"]},
+    "launcher": {"choices": ["armed", "paused"]},
     **options(enabled=bool, replace_foreign=False, restart_on_change=False),
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
     "snapshot": {"type": "dict", "options": SNAPSHOT},

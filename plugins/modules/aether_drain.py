@@ -99,7 +99,7 @@ options:
       - Use V(false) if the drain is only one step of a play that puts the node back on duty later.
         If that play is interrupted, the next drain then puts the node back on duty.
       - On 1.0.0-rc4, V(true) keeps the node stopped, even over a reboot. With V(false), it starts
-        again by itself after two minutes, and the leader keeps running until you restart it.
+        again by itself after 200 s, and the leader keeps running until you restart it.
     type: bool
     default: true
   timeout:

@@ -39,7 +39,7 @@ EVER_RUN = """## What has run on real nodes?
 
 Each of these has succeeded on the April candidate, but not all with the present code of the
 collection. `uninstall` has not run, and of `monitoring` only the exporter and the alert rules have.
-The runs on 1.0.0-rc4 are on [its own page](site/rc4.md#what-has-run-on-real-nodes).
+Aether 1.0.0-rc4 has [its own section](site/rc4.md#measured-on-real-nodes).
 
 | subject | what has run |
 |---|---|

@@ -32,7 +32,6 @@ from ..inventory.graceful import is_graceful
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
     HostVariables,
-    as_list,
     of_nodes,
     value_of,
     wrong_variables,
@@ -70,9 +69,8 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
     """
     retired, found = inventory.retired_members(), members_of(inventory.nodes)
     looks = [HostResults(node).inspection for node in inventory.nodes]
-    leaving = as_list(inventory.variable("aether_remove") or [])
     names = [member["id"] for member in found + retired]
-    to_be = Membership(names, former_size(looks), leaving)
+    to_be = Membership(names)
     of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
     chosen = HostResults(inventory.here).hosts_to_plan
     running = running_task()
@@ -177,13 +175,6 @@ def maintenance_in_words(needs: Mapping[str, Any]) -> str:
     return ", ".join(work)
 
 
-def former_size(looks: Sequence[Mapping[str, Any]]) -> int:
-    """How many members the peer lists have: those of the running nodes, if there are any."""
-    running = [seen for seen in looks if seen.get("active")] or looks
-    addresses = [{p.partition(":")[2] for p in seen.get("peers") or ()} for seen in running]
-    return max(map(len, addresses), default=0)
-
-
 def for_status(inventory: Inventory) -> list[Data]:
     """As for a plan. ``not_seen``: why a host is not compared.
 
@@ -239,7 +230,6 @@ def preflight_entry(
     """``hosts``: all of the cluster."""
     looks = [HostResults(host).any_facts for host in hosts]
     names = [str(host.get("aether_node_id") or host.host) for host in hosts]
-    leaving = as_list(variables.get("aether_remove") or [])
     results = HostResults(variables)
     look = results.preflight_facts
     wants = look.get("wants") or wanted(variables)
@@ -261,7 +251,7 @@ def preflight_entry(
         "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
         "wants": wants,
         "own_names": own_names(variables),
-        "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
+        "errors": wrong_settings(variables, starts, Membership(names)),
         "jar": jar,
         "facts": generations.with_names(look, looks) if "clock" in look else None,
         "probes": results.port_probes,

@@ -33,7 +33,7 @@ def next_start(inventory: Inventory) -> Data:
     api = _api(inventory, run.own)
     release = state.release or run.own.verified_release or variables.get("aether_release")
     names = [member["id"] for member in members]
-    problems = node_findings(variables, api, Membership(names, len(state.peers), []))
+    problems = node_findings(variables, api, Membership(names))
     if own["id"] not in names:
         problems.append(f"It is not in the group {inventory.group}.")
     if state.foreign:

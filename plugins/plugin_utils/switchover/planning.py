@@ -143,7 +143,7 @@ class Planner:
             if not node.get("aether_release"):
                 jar_checksum(*jar)  # refuses a JAR that cannot be used
             if generation:  # that of a download is only known later
-                for sentence in wrong_settings(node, generation, Membership(names, 0, [])):
+                for sentence in wrong_settings(node, generation, Membership(names)):
                     yield Finding("configuration", sentence)
             databases = HostResults(node).database_check
             for sentence in databases.get("refused", ()):

@@ -31,12 +31,12 @@ def age_hold(files):
     os.utime(files.folder / launcher_files.HOLD, (earlier, earlier))
 
 
-@pytest.mark.parametrize(("launcher", "lasts"), [("held", True), ("paused", False)])
-def test_only_a_pause_ends_by_itself(machine, files, launcher, lasts):
-    _answer, asked = machine.run(launcher=launcher, report=False)
+def test_a_pause_ends_by_itself(machine, files):
+    _answer, asked = machine.run(launcher="paused", report=False)
     assert files.is_held() and asked == []
     age_hold(files)
-    assert files.is_held() == lasts
+    assert not files.is_held()
+    machine.run(launcher="paused", report=False)
     machine.run(launcher="armed", report=False)
     assert not files.is_held()
 

@@ -79,7 +79,7 @@ def _drain_for_restart(process: MemberProcess, balancer: PlaceInBalancer | None)
         try:
             if balancer:
                 balancer.leave()
-            process.disarm("paused")
+            process.pass_gate()
             process.drain()
         finally:
             if balancer:

@@ -83,12 +83,17 @@ class MemberProcess:
         if not self.session.wait(poll, GATE_TIMEOUT).met:
             raise self.refused(found(no_majority=self.session.last.why_not("majority")))
 
-    def disarm(self, launcher: str) -> None:
-        """Keep the launcher from starting it again, and check once more that it may stop."""
-        self.change_service({"launcher": launcher, "report": False})
-        if refusals := self.refusals():
+    def pass_gate(self) -> None:
+        """Pause the launcher, and wait until the member may stop. The drain must follow at once.
+
+        The pause ends by itself, so a playbook that is killed here leaves no member disarmed.
+        """
+        self.change_service({"launcher": "paused", "report": False})
+        try:
+            self.wait_until_it_may_stop()
+        except AetherError:
             self.change_service({"launcher": "armed", "report": False})
-            raise self.refused(refusals)
+            raise
 
     def drain(self) -> None:
         """Let a follower finish its requests and end. The leader only takes SIGTERM."""
@@ -131,9 +136,8 @@ class MemberProcess:
         if not self.answers:
             return self.change_service(service)
         self.wait_until_drainable()
-        self.wait_until_it_may_stop()
+        self.pass_gate()
         with finished_first():
-            self.disarm("held" if service["state"] == "stopped" else "paused")
             self.drain()
             return self.change_service(service)
 

@@ -125,19 +125,12 @@ class Node:
         yield from self.secret_findings(setup, setup["tls_own_ca"], tls_files(setup))
         yield from port_findings(setup, setup.nodes)
         yield from _of_names(setup, members.names)
-        given, count = dict(values(setup.wanted)), len({*members.names} - {*members.leaving})
-        for name in given:
+        for name in dict(values(setup.wanted)):
             if name.startswith("storage.") and name.endswith("_path"):
                 yield (
                     "aether_config: %s would bring the files of a previous process into a new"
                     " cluster. Remove it: each process gets a folder in aether_data_dir." % name
                 )
-        if given.get("backup.enabled") and members.before not in (0, count):
-            yield (
-                "aether_config has [backup], which brings back the previous number of members (%d),"
-                " and the cluster is to have %d. Remove the section for this change."
-                % (members.before, count)
-            )
 
     def secret_findings(self, config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
         if not config["cluster_secret"]:

@@ -128,9 +128,8 @@ class NodeChange:
     def stop_and_shrink(self) -> None:
         """Take away the seat of this member, and that of the one that has stopped before it."""
         session, size = self.session, self.step.seats
-        self.process.wait_until_it_may_stop()
+        self.process.pass_gate()
         with finished_first():  # between the stop and the scale, the cluster has no reserve
-            self.process.disarm("held")
             if is_retired_by_scale(Seats(session.last), self.name, size):
                 resize(session, size)
                 self.waited = settling.wait_for_seats(session, (), size)

@@ -38,14 +38,9 @@ def tls_files(setup: Setup) -> list[str]:
 
 
 class Membership(NamedTuple):
-    """``names``: of the inventory, with those that are ``leaving``.
-
-    ``before``: how many members there were, 0 for a new cluster.
-    """
+    """``names``: of the inventory, with those that leave."""
 
     names: Sequence[str]
-    before: int = 0
-    leaving: Sequence[str] = ()
 
 
 class Node(Protocol):

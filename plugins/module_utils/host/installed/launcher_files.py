@@ -27,7 +27,7 @@ NUMBER = "${LAUNCH_NUMBER}"
 PEERS = "${LAUNCH_PEERS}"
 VOTERS = "${LAUNCH_VOTERS}"
 
-PAUSE = 120.0  # seconds for which a hold lasts that is not for good
+PAUSE = 200.0  # seconds for which a hold lasts that is not for good
 FOR_GOOD = "for good"
 FOR_A_RESTART = "for a restart"
 

@@ -191,7 +191,6 @@ def test_what_the_adapter_and_the_launcher_need_cannot_be_configured(config, par
         ({"aether_cluster_name": "Shop"}, Membership(NAMES), "name is 'Shop'"),
         ({"aether_extra_env": {"AETHER_CLUSTER_NAME": "a_"}}, Membership(NAMES), "name is 'a_'"),
         ({}, Membership(["db", "db-2", "n3"]), "db-2 has a name that a process of db"),
-        ({"aether_config": {"backup": {"enabled": True}}}, Membership(NAMES, 5), "[backup]"),
         ({"aether_config": {"storage": {"a": {"disk_path": "/a"}}}}, Membership(NAMES), "previous"),
     ],
 )
@@ -202,7 +201,7 @@ def test_what_the_product_would_refuse_is_found(variables, members, part):
 
 def test_backup_and_numbered_names_are_fine():
     variables = {**SECRET, "aether_config": {"backup": {"enabled": True}}}
-    assert node_findings(variables, "rc4", Membership(["n-1", "n-2", "n-3"], 3)) == []
+    assert node_findings(variables, "rc4", Membership(["n-1", "n-2", "n-3"])) == []
 
 
 def test_the_release_that_starts_decides_what_is_wrong(tmp_path):
