@@ -64,7 +64,7 @@ def send(address: str, kind: str, number: int) -> tuple[bool, Answer]:
     if kind == "records":
         answer = call(address, "/api/stream/publish", {"payload": str(number)})
     elif kind == "messages":
-        order = {"orderId": "m", "sequence": number}
+        order = {"orderId": f"order-{number}.", "sequence": number}
         answer = call(address, "/api/durable-topic/publish-order", order)
     else:
         answer = call(address, "/api/echo/health")

@@ -5,11 +5,13 @@
 """Notes which durable messages have reached their subscriber.
 
 No request reads a topic's log, and the subscriber remembers its messages only while it runs. So
-it is asked directly after each message. One that it gets in its last moment can be missed.
+it is asked directly after each message. One that it gets while its node drains is looked for
+in the files of the topic's log instead.
 """
 
 from __future__ import annotations
 
+import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
@@ -17,6 +19,11 @@ from .applications import read_deliveries
 from .bed import Bed
 from .ledger import Ledger
 from .proxy import APPLICATION_PORT
+
+SEARCH_LOG = (
+    "cd /var/lib/aether; cd storage/ids/$(tail -n 1 used-ids)/data/stream-segments/*/wal"
+    " && grep -aoh 'order-[0-9]*[.]' topic:*order-events*/0.wal || true"
+)
 
 
 class Deliveries:
@@ -41,6 +48,15 @@ class Deliveries:
             newest = [max(numbers, default=0) for numbers in workers.map(self._ask, hosts)]
         if any(newest):
             self._subscriber = hosts[newest.index(max(newest))]
+
+    def in_log(self) -> set[int]:
+        """Return the messages that the topic's log has on a running member."""
+        numbers = set()
+        for host in self._bed.state.members.values():
+            if self._bed.pool.powered(host):
+                found = self._bed.pool.exec(host, "sh", "-c", SEARCH_LOG).stdout
+                numbers.update(map(int, re.findall(r"order-(\d+)", found)))
+        return numbers
 
     def _ask(self, host: str) -> set[int]:
         numbers = read_deliveries(f"{self._bed.pool.ip(host)}:{APPLICATION_PORT}")

@@ -25,6 +25,7 @@ def read_back(bed: Bed, ledger: Ledger, failures: Path) -> dict[str, dict[str, i
     deadline = time.monotonic() + PATIENCE
     missing = {kind: ledger.numbers(kind) for kind in WRITES}
     answers: dict[int, str] = {}
+    only_in_log: set[int] = set()
 
     def lacks_entity(number: int) -> bool:
         if time.monotonic() > deadline + PATIENCE:
@@ -44,6 +45,9 @@ def read_back(bed: Bed, ledger: Ledger, failures: Path) -> dict[str, dict[str, i
         if missing["messages"] - ledger.numbers("delivered"):
             Deliveries(bed, ledger).ask_all()
         missing["messages"] -= ledger.numbers("delivered")
+        if missing["messages"]:
+            only_in_log.update(missing["messages"] & Deliveries(bed, ledger).in_log())
+            missing["messages"] -= only_in_log
 
     read_again()
     at_first = {kind: len(numbers) for kind, numbers in missing.items()}
@@ -51,6 +55,7 @@ def read_back(bed: Bed, ledger: Ledger, failures: Path) -> dict[str, dict[str, i
         time.sleep(1)
         read_again()
     with open(failures, "a") as file:
+        file.writelines(f"ONLY IN THE LOG messages {number}\n" for number in sorted(only_in_log))
         for kind, numbers in missing.items():
             for number in sorted(numbers):
                 answer = answers[number] if kind == "entities" else ""

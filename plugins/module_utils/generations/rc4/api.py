@@ -222,8 +222,11 @@ class Rc4(Applications, Handlers):
         return frozenset(_name(client, i) for i in known.live if i != known.own)
 
     def drain(self, node: str) -> Write:
-        """``node``: the id of a process. It cannot be undone (docs/product-rc4.md 6)."""
-        return "POST", below("/api/v1/nodes/drain", node), None
+        """``node``: the id of a process. It cannot be undone (docs/product-rc4.md 6).
+
+        Without ``force``, a slice at its minimum would make the node stop without a drain.
+        """
+        return "POST", below("/api/v1/nodes/drain", node) + "?force=true", None
 
     def alert_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
         return {

@@ -24,6 +24,9 @@ WITH_DATA = {"streams": f"{ORDERS}/2", "stream_rate": 2.0}
 BAD_CONFIG = "this is no TOML\n"
 
 
+DRAIN_OF_N2 = "/api/v1/nodes/drain/n2-1?force=true"
+
+
 def failure(function, *arguments, **options):
     with pytest.raises(AetherError) as raised:
         function(*arguments, **options)
@@ -337,7 +340,7 @@ def test_a_restart_can_be_limited(formed):
 def test_a_follower_is_drained_before_its_stop(formed, drain_never_ends):
     site = formed(drain_never_ends=drain_never_ends)
     result = site.step(site.plan("restart")["steps"][0])
-    assert [action["path"] for action in result["actions"]] == ["/api/v1/nodes/drain/n2-1"]
+    assert [action["path"] for action in result["actions"]] == [DRAIN_OF_N2]
     assert site.is_whole()
 
 
