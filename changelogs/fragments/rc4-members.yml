@@ -13,6 +13,9 @@ minor_changes:
   - aether_drain - on Aether 1.0.0-rc4, ``state=active`` starts a drained member again, and ``hold=false``
     and ``make_room=true`` are accepted.
   - aether_node - on Aether 1.0.0-rc4, it starts and restarts a member without a plan.
+bugfixes:
+  - On Aether 1.0.0-rc4, a restore failed if the autoscaler had lowered a slice to two instances. It now
+    asks for three.
 breaking_changes:
   - A cluster of Aether 1.0.0-rc4 that an earlier version has formed keeps running, but no member can
     join, restart or return. Convert it by one ``full_restart`` or one ``switchover``. If it has entities,

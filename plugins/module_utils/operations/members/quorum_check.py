@@ -28,7 +28,7 @@ from ...cluster.unasked import lacking_endpoints, unasked_nodes
 from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from .hanging_writes import writes_hang
-from .whole_copies import members_to_cure, wait_for_copies
+from .whole_copies import LAG_PASSES_WITHIN, members_to_cure, wait_for_copies
 
 ARGUMENT_SPEC: Data = {
     "require": {"type": "str", "choices": ["majority", "complete"], "default": "majority"},
@@ -127,7 +127,7 @@ def fail_without_copies(
     without = params["without"]
     if params["require"] != "complete" and not without:
         return
-    findings = wait_for_copies(session, look, timeout, without)
+    findings = wait_for_copies(session, look, max(timeout, LAG_PASSES_WITHIN), without)
     if not findings:
         return
     what = f"does not survive losing {', '.join(without)}" if without else "is not complete"

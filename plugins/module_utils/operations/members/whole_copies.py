@@ -13,6 +13,7 @@ from ...basics.waiting import Polled
 from ...cluster.look import Look
 from ..session import Session
 
+LAG_PASSES_WITHIN = 30.0  # seconds until good copies confirm their offsets to a new owner
 DECIDED_WITHIN = 45.0  # seconds in which a copy that lags catches up, or counts as damaged
 PURPOSE = "Waiting for the copies of entities, streams and topics."
 

@@ -31,11 +31,19 @@ def too_few_instances(state: State, api: Api) -> list[Finding]:
     for blueprint in state.blueprints:
         remedy = f"Deploy the blueprint {blueprint.id} with more, and save the state again."
         for part in blueprint.slices:
-            now = (state.counts or {}).get(part.artifact) or part.instances
-            fewest = max(1, min(now, part.instances))
+            fewest = max(1, part.instances)  # a lower running count is raised
             wrong = api.FLOOR.findings(part.artifact, fewest, part.own_minimum)
             found += [replace(finding, remedy=remedy) for finding in wrong]
     return found
+
+
+def with_lowest_counts(state: State, api: Api) -> State:
+    """Raise the counts that no request may ask for. The autoscaler of rc4 sets such counts."""
+    if not state.counts:
+        return state
+    least = api.FLOOR.instances
+    counts = {name: count and max(count, least) for name, count in state.counts.items()}
+    return replace(state, counts=counts)
 
 
 def lost_overrides(state: State, api: Api) -> set[str]:

@@ -51,7 +51,7 @@ from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
 from .gathered import ALLOWABLE, Gathered, check, store
-from .restorable import lost_overrides, too_few_instances
+from .restorable import lost_overrides, too_few_instances, with_lowest_counts
 
 ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
@@ -208,7 +208,8 @@ class Restore:
         self.session, self.params = session, params
         most = max(0, params["max_instances"])
         fitted = with_held_up_to(found.state, most, session.dialect.FLOOR.holds_counts)
-        found = replace(found, state=with_counts_up_to(fitted, most) if most else fitted)
+        fitted = with_counts_up_to(fitted, most) if most else fitted
+        found = replace(found, state=with_lowest_counts(fitted, session.dialect))
         # What the user gives is not lost.
         lost = tuple(name for name in found.left_out if name not in params["overrides"])
         self.of_nodes = sorted(lost_overrides(found.state, session.dialect))

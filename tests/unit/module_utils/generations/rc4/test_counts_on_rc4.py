@@ -4,6 +4,7 @@
 
 """Instance counts beside the autoscaler of 1.0.0-rc4. A direct scale stands for its changes."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -155,3 +156,15 @@ def test_a_count_that_drifts_after_a_save_refuses_nothing(cluster, tmp_path):
     assert cluster.active() == {CART: 3}
     cluster.task(threshold, metric="cpu.usage", warning=0.5, critical=0.6)
     assert cluster.refusal(state, state="noted", phase="stopping", path=path).kind == "late_change"
+
+
+@pytest.mark.lengthy
+def test_a_count_that_the_autoscaler_has_lowered_is_restored_as_three(
+    cluster, tmp_path, monkeypatch
+):
+    cluster.task(state, state="saved", path=str(tmp_path / "state"))
+    whole = saved.read(str(tmp_path / "state"))
+    lowered = replace(whole, state=replace(whole.state, counts={CART: 2}))
+    monkeypatch.setattr(saved, "read", lambda *_arguments, **_options: lowered)
+    cluster.start_all().task(state, path=str(tmp_path / "state"), stable_for=0.0)
+    assert cluster.active() == {CART: 3}
