@@ -123,7 +123,7 @@ def test_a_count_that_has_drifted_beyond_the_remaining_members_refuses_no_remova
     def refusals(params, session):
         look = session.look()
         want = Want("remove", remove=["n4", "n5"])
-        steps = [SimpleNamespace(node=node) for node in want.remove]
+        steps = [SimpleNamespace(seats=3, node=node) for node in want.remove]
         plan = planned_counts.planned_counts(session, CountRule(), want, steps)
         assert plan_checks.without_place(look, want.remove, "")
         return plan_checks.without_place(plan.during_steps(look), want.remove, "")

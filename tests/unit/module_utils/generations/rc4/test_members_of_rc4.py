@@ -551,7 +551,7 @@ def test_after_a_drain_without_a_hold_the_member_returns_by_itself(formed):
     site.task(drain, name="n3", hold=False)
     site.world.advance(60)
     assert "n3" not in site.world.running
-    site.world.until(site.is_whole)
+    site.world.until(site.is_whole, 260)
 
 
 @pytest.mark.parametrize("state", ["stopped", "restarted"])
