@@ -15,9 +15,6 @@
   ansible.builtin.include_tasks: prepare_host.yml
   when: aether__host_plan.prepares_host
 
-- name: Admit the new members
-  ansible.builtin.import_tasks: admission.yml
-
 - name: Close the ports to strangers
   ansible.builtin.import_tasks: firewall.yml
 

@@ -22,8 +22,5 @@
 - name: Prepare the hosts
   ansible.builtin.import_tasks: prepare_host.yml
 
-- name: Admit the new members
-  ansible.builtin.import_tasks: admission.yml
-
 - name: Close the ports to strangers
   ansible.builtin.import_tasks: firewall.yml

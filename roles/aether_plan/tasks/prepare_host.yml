@@ -12,3 +12,9 @@
 - name: Prepare certificates, an adoption or a replacement
   ansible.builtin.include_tasks: further_preparation.yml
   when: aether__host_plan.has_further_preparation
+
+# Only for 1.0.0-rc4. An adapter that does not fit the JAR shows here, before any node stops.
+- name: Compile the admission adapter, and admit the new members
+  pragmatica.aether._aether_admission:
+    phase: before_steps
+  run_once: true
