@@ -14,7 +14,7 @@
 #    members.
 #      roles/aether_plan/tasks/for_playbook.yml
 #      roles/aether_plan/tasks/plan.yml
-#      roles/aether_plan/tasks/admission.yml
+#      roles/aether_plan/tasks/prepare_host.yml
 # 3. Only for a replacement: stop the member on aether_old_host.
 #      playbooks/stop_old_member.yml
 # 4. Only for a full restart: stop all nodes, start them again, and restore the state.
