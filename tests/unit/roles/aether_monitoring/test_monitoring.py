@@ -119,6 +119,7 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_certificate_renewal",
         "aether_cluster_leaderless_since_timestamp_seconds",
         "aether_cluster_finding",
+        "aether_data_finding",
         "aether_blueprint_removed",
         "aether_slice_lost_routes",
         "aether_slice_routes_at_risk",
