@@ -23,7 +23,7 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         fewer = lab.play(
             "scale_slices", ok=False, given={"aether_artifact": CART, "aether_instances": 2}
         )
-        assert "at least 3 instances" in fewer.text
+        assert "few_instances" in fewer.text
         status = lab.play("status").text
         assert (
             "n2-1" in status and "Aether version: 1.0.0-rc4" in status and "Saved state" in status

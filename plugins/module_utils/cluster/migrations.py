@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from ..basics.findings import Finding
+from ..basics.names import base
 from .migration_files import number
 
 COMPLETED, FAILED = "COMPLETED", "FAILED"
@@ -104,6 +105,16 @@ def after_failure(section: str) -> str:
         "Deploy a corrected migration. If the cause was elsewhere, fix that, and run migrations"
         f" with -e aether_migration_retry={section}."
     )
+
+
+def in_effect(told: Mapping[str, Schema], blueprints: Iterable[str]) -> dict[str, Schema]:
+    """Leave out failed migrations whose application is gone. The cluster keeps their records."""
+    deployed = set(map(base, blueprints))
+    return {
+        section: schema
+        for section, schema in told.items()
+        if not schema.holds or base(schema.holds) in deployed
+    }
 
 
 def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:

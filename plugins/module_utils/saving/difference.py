@@ -15,6 +15,7 @@ from typing import Any, Callable, NamedTuple
 
 from ..api.untrusted import printable
 from ..basics.names import base, version_of
+from ..cluster.built_in_threshold import without_built_in
 from ..cluster.report import short
 from .blueprint_files import note_of
 from .state import Kept, State, Thresholds, dormant, is_same, is_version_of
@@ -126,7 +127,7 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
     artifacts = {a: entry for a, entry in now.artifacts.items() if a in saved.artifacts}
     parts: dict[str, tuple[Mapping[str, Any], Mapping[str, Any]]] = {
         "artifact": (saved.artifacts, artifacts),
-        "threshold": (saved.thresholds, now.thresholds),
+        "threshold": (without_built_in(saved.thresholds), now.thresholds),
         "level": (saved.levels, now.levels),
         "override": (saved.overrides, now.overrides),
         "pause": ({t.name: t for t in saved.pauses}, {t.name: t for t in now.pauses}),

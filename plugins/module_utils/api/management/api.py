@@ -184,7 +184,7 @@ class Api(Applications, Blueprints, CounterReads, Repository, Settings, ABC):
             *(("blueprint %s" % identity, "%d slices" % size) for identity, size in sizes.items()),
             *(
                 ("threshold %s" % printable(metric), "%s/%s" % levels)
-                for metric, levels in self.alert_levels(client, endpoint).items()
+                for metric, levels in self.state_levels(client, endpoint).items()
                 if DEFAULT_THRESHOLDS.get(metric) != levels
             ),
             *(("slice %s" % artifact, "%d wanted" % n) for artifact, n in in_blueprints.items()),

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from ...cluster.built_in_threshold import without_built_in
 from ..client import Client, Endpoint, Write
 from ..reading import (
     NUMBER,
@@ -84,6 +85,10 @@ class Settings:
         """Metric -> (warning, critical)."""
         found = read(client, endpoint, self.THRESHOLDS).each()
         return {m: (v.need("warning", NUMBER), v.need("critical", NUMBER)) for m, v in found}
+
+    def state_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
+        """Read the ``alert_levels`` that are part of the cluster's state."""
+        return without_built_in(self.alert_levels(client, endpoint))
 
     def thresholds(self, client: Client, endpoint: Endpoint) -> Entries:
         found = self.alert_levels(client, endpoint).items()

@@ -30,6 +30,7 @@ FAILED_FOR = 3.0
 # What the leader logs, on several lines. No answer of the API has it.
 FAILURE = "Schema migration failed"
 REASON = r"'%s': (?:.*?Cause: )?(.+?)(?: \(attempt | — retrying |$)"
+SHORT_REASON = r"\ASchema migration failed for %s: (.+)"  # the last line of 1.0.0-rc4
 UNKNOWN = Schema(0, "", "PENDING")
 
 
@@ -103,8 +104,9 @@ def why_failed(session: Session, section: str) -> str:
     """The reason of the last failure, from the journal of the member that led then."""
     disks = session.disks
     told = disks.ask(disks.folders, "journal", text=FAILURE, lines=5).values if disks else {}
+    name = re.escape(section)
     for last in told.values():
-        found = re.search(REASON % re.escape(section), last, re.S)
+        found = re.search(SHORT_REASON % name, last) or re.search(REASON % name, last, re.S)
         if found:
             return " ".join(found[1].split())
     return "the leader's journal has the reason (journalctl -u aether | grep -A 4 migration)"

@@ -61,10 +61,9 @@ def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy
             own_minimum = max(own_minimum, instances)
     away = members_away(session.last)
     plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum, away)
-    # The cluster itself refuses to scale so far.
     too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
-    remarks = (*plan.remarks, *(finding.sentence for finding in too_few))
-    return _if_writable(session, replace(plan, policy=policy, remarks=remarks))
+    refusals = (*too_few, *plan.refusals)
+    return _if_writable(session, replace(plan, policy=policy, refusals=refusals))
 
 
 def doubling_refusals(session: Session, counts: Mapping[str, int], policy: Policy) -> list[Finding]:

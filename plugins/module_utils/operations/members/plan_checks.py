@@ -17,7 +17,7 @@ from ...cluster.capacity import SCALE_SLICE
 from ...cluster.host import Host
 from ...cluster.load import Load, overload
 from ...cluster.look import Look
-from ...cluster.migrations import still_migrating
+from ...cluster.migrations import in_effect, still_migrating
 from ...cluster.model import View
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import MAY_BE_ONLY_COPY, found
@@ -66,7 +66,8 @@ def migrating(session: Session) -> list[Finding]:
         return []
     leave(SHORTEST_LOOK)  # the look may have used up the time of a wait
     try:
-        return still_migrating(session.ask(look.witness.id, session.dialect.schemas))
+        schemas = session.ask(look.witness.id, session.dialect.schemas)
+        return still_migrating(in_effect(schemas, look.witness.blueprints))
     except EndpointTrouble as error:
         if error.trouble.kind == "not_aether":  # a release without migrations
             return []

@@ -205,7 +205,7 @@ class Gathered:
         dialect = self.session.dialect
         view = next(view for view in self.look.answering if view.endpoint == endpoint.url)
         shown = dialect.documents(client, endpoint, sorted(view.blueprints))
-        levels = dialect.alert_levels(client, endpoint).items()
+        levels = dialect.state_levels(client, endpoint).items()
         # A member without a quorum keeps its slices, but hides them (recording failures).
         is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
         paused = read_paused(self.session, client, endpoint) if view.targets else set()

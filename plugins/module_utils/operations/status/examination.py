@@ -19,7 +19,7 @@ from ...cluster.count_rule import VARIABLE, describe_changes
 from ...cluster.failures import Event, not_started, removed_by_product
 from ...cluster.host import Host
 from ...cluster.look import Look
-from ...cluster.migrations import holding
+from ...cluster.migrations import holding, in_effect
 from ...cluster.routes import Routing
 from ...cluster.stale_entries import blocking
 from ...cluster.standby import prevailing, standby_of
@@ -198,10 +198,11 @@ def _keepers(params: Options, session: Session) -> dict[str, Report]:
 
 def _held(session: Session) -> list[Finding]:
     """Failed migrations, where they keep slices from starting."""
-    told = session.ask_witness(session.dialect.holding_schemas)
+    told = session.ask_witness(session.dialect.holding_schemas) or {}
+    schemas = in_effect(told, session.last.witness.blueprints)
     return [
         flagged("failed_migration", finding.sentence, database=section)
-        for section, schema in sorted((told or {}).items())
+        for section, schema in sorted(schemas.items())
         for finding in holding({section: schema})
     ]
 

@@ -78,7 +78,7 @@ def _removals(session: Session) -> Iterator[tuple[str, Write]]:
         yield f"configuration override {key}", api.forget_override(key)
     for logger in ask(session, api.levels):
         yield f"logging level {logger}", api.forget_level(logger)
-    thresholds = ask(session, api.alert_levels)
+    thresholds = ask(session, api.state_levels)
     for metric, levels in thresholds.items():
         if metric not in DEFAULT_THRESHOLDS:
             yield f"threshold {metric}", api.remove_threshold(metric)

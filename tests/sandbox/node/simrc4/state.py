@@ -9,7 +9,11 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 Table = dict[str, Any]
-DEFAULT_THRESHOLDS = {"cpu.usage": [0.7, 0.9], "heap.usage": [0.7, 0.85]}
+DEFAULT_THRESHOLDS = {
+    "cpu.usage": [0.7, 0.9],
+    "heap.usage": [0.7, 0.85],
+    "entity.checkpoint.lag.max": [5000.0, 10000.0],
+}
 
 
 class State(NamedTuple):

@@ -125,7 +125,7 @@ def test_the_number_in_the_blueprint_counts_and_the_outage_is_announced(tmp_path
         cluster.task(deploy, **newer)
         assert cluster.active() == {"org.example:cart:1.1.0": 3}
         error = cluster.refusal(blueprint, artifact="org.example:cart:1.1.0", instances=2)
-        assert "at least 3" in error.message
+        assert codes(error) == ["few_instances"]
 
 
 def test_a_task_is_taken_and_lost_messages_are_announced(tmp_path):
