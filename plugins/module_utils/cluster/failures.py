@@ -5,8 +5,8 @@
 """Which slices did not start, and which blueprints has the product removed because of that?
 
 The product removes a blueprint of which a slice cannot start, with all its slices
-(docs/product.md 6). Nobody wanted that, so it must not count as a wish. Only the members' events
-tell it from a deletion.
+(docs/product-rc4.md 9). Nobody wanted that, so it must not count as a wish. Only the members'
+events tell it from a deletion.
 """
 
 from __future__ import annotations

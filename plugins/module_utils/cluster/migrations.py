@@ -118,7 +118,7 @@ def in_effect(told: Mapping[str, Schema], blueprints: Iterable[str]) -> dict[str
 
 
 def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:
-    """No slice becomes active while a migration is not over (docs/product.md 6)."""
+    """No slice of an application becomes active while it migrates (docs/product-rc4.md 9)."""
     text = (
         "The migration %s of %s is not over. No slice can start meanwhile, and a restart of members"
         " would stop the application. Wait until it is over. %s"

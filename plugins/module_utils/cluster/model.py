@@ -5,7 +5,7 @@
 """Plain, immutable data about members: no HTTP, no Ansible.
 
 A :class:`View` has the answers of one endpoint.
-Views are never merged: what one member shows about another proves nothing (docs/product.md 3).
+Views are never merged: what one member shows about another proves nothing (docs/product-rc4.md 8).
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ class Trouble:
 
 @dataclass(frozen=True, order=True)
 class Instance:
-    """One slice instance as a member reports it; ``state`` as in docs/product.md 6."""
+    """One slice instance as a member reports it; ``state`` as in docs/product-rc4.md 9."""
 
     artifact: str
     node: str

@@ -79,7 +79,7 @@ def key_file_findings(config: Any, own_ca: str) -> Iterator[str]:
 
 
 def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
-    """Errors in the options for TLS and keys (docs/product.md 7 and 10), without secrets.
+    """Errors in the options for TLS and keys (docs/product-rc4.md 2), without secrets.
 
     For nodes that make their certificates from the secret. ``files``: certificates and key that
     the inventory has for the node.

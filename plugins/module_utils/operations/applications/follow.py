@@ -5,7 +5,7 @@
 """Notices that a change of slices cannot come about.
 
 A slice does not start, the cluster rejects the change, or something else changes the slice
-(docs/product.md 6).
+(docs/product-rc4.md 9).
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The JARs of slices, where the members look for them (docs/product.md 6).
+"""The JARs of slices, where the members look for them (docs/product-rc4.md 10).
 
 That is on the disks of their hosts. A cluster that an earlier release has formed asks its own
 repository first, so it gets them there, too, until its members have restarted.

@@ -4,8 +4,8 @@
 
 """Finds what the blueprints' own counts ask of the slices that run. Nothing here writes.
 
-Aether's autoscaler changes counts in both directions (docs/product.md 6). These rules hold for each
-slice that aether_slice_instances leaves alone.
+Aether's autoscaler changes counts in both directions (docs/product-rc4.md 9). These rules hold for
+each slice that aether_slice_instances leaves alone.
 """
 
 from __future__ import annotations

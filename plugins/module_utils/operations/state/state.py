@@ -5,7 +5,7 @@
 """Module aether_state: saves the state of a cluster to a directory, and restores it.
 
 A save ends when the directory is read back and verified. A restore sends what is missing, and ends
-when every slice is active and every member in sync shows the state again (docs/product.md 2 and 8).
+when every slice is active and every member in sync shows the state again (docs/product-rc4.md 3).
 """
 
 from __future__ import annotations
