@@ -129,7 +129,8 @@ def test_a_running_cluster_gets_the_filter_and_keeps_it(lab):
     for verb in ("start", "reload", "restart", "stop"):
         lab.pool.exec("n1", "systemctl", verb, "nftables")
         assert_closed(lab, ["n1"])
-    lab.pool.exec("n1", "nft", "flush", "ruleset")
+    lab.pool.exec("n1", "systemctl", "stop", "aether-firewall.timer")  # it would repair the table
+    lab.pool.exec("n1", "nft", "flush", "chain", *TABLE[1:], "input")
     status = lab.play("status", THREE)
     assert "n1: the packet filter is missing" in status.text
     assert status.commands == [["site"]]

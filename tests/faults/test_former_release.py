@@ -190,10 +190,11 @@ def test_one_full_restart_converts_a_cluster_of_rc4_that_0_15_0_has_installed(tm
         before = [lab.started(host) for host in THREE]
 
         lab.more = {}
+        assert sorted(findings(lab.play("status", THREE).text)) == [NO_ADAPTER, NO_FILTER]
+        lab.play("site", THREE)
         status = lab.play("status", THREE)
         assert "3 of 3 healthy" in status.text and findings(status.text) == [NO_ADAPTER]
         assert status.commands == [["full_restart"]]
-        lab.play("site", THREE)
         drain = lab.play_of([{"pragmatica.aether.aether_drain": {"name": "n2"}}], "n2")
         changes = {"add_node": five, "rolling_restart": THREE, "rolling_reboot": THREE}
         for play, hosts in {**changes, drain: THREE}.items():

@@ -46,10 +46,11 @@ KEPT = "/root/kept-%s.tar"  # and who the members were
 PASSPHRASE = f"words-for-the-authority-{secrets.token_hex(4)}"
 FILES = ("/etc/aether", "/etc/systemd/system/aether.service", "/opt/aether", "/var/lib/aether")
 USERS = ("/etc/passwd", "/etc/shadow", "/etc/group", "/etc/gshadow")
-FILTER_FILES = "/etc/*-firewall.nft /etc/systemd/system/*-firewall.service /etc/systemd/system/aether*.service.requires /etc/systemd/system/nftables.service.d"
+FILTER_FILES = "/etc/*-firewall.* /etc/systemd/system/*-firewall.* /etc/systemd/system/aether*.service.requires /etc/systemd/system/nftables.service.d"
 WIPE = """
-nft list tables | grep pragmatica_ | while read -r table; do nft delete $table; done
 systemctl kill --signal=KILL aether 2>/dev/null; systemctl disable --now --quiet aether 2>/dev/null
+systemctl stop '*-firewall.timer'; rm -f /run/*-firewall.loaded
+nft list tables | grep pragmatica_ | while read -r table; do nft delete $table; done
 mountpoint -q /opt/aether && umount --lazy /opt/aether
 rm -rf %s %s /etc/systemd/system/aether.service.d /run/aether.lock* /var/lib/aether.lock /var/lib/aether-state/full-restart && systemctl daemon-reload && systemctl reset-failed
 """ % (" ".join(FILES), FILTER_FILES)

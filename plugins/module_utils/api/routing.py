@@ -26,6 +26,9 @@ class Way(Protocol):
     def is_direct(self) -> bool:
         """Whether another program on this machine would reach the members, too."""
 
+    def go_through_hosts(self) -> None:
+        """Let the hosts make all further connections, because a port answers only them."""
+
     def connect(self, address: str, port: int, timeout: float) -> socket.socket:
         """Raises OSError if nothing listens there, and EndpointTrouble if nobody can tell."""
 

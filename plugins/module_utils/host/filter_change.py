@@ -12,6 +12,7 @@ import time
 from typing import Any
 
 from .firewall.admission import Admission, entries_of, is_network
+from .firewall.repair import GUEST_TIME, SCRIPT, TIMER
 from .firewall.rules import COUNTING, FAMILIES, LINK, OWN_UNIT, RULES, Rules, table_name
 from .firewall.state import FilterState, addresses_in, find_nft, list_table, read_filter
 from .installed.written_files import WrittenFiles
@@ -20,7 +21,6 @@ from .system.machine import read_text
 from .system.unit import is_foreign
 
 COUNT_SECONDS = 3.0  # members talk to each other several times in a second
-GUEST_TIME = "10m"
 
 
 class FilterChange:
@@ -43,29 +43,25 @@ class FilterChange:
         return {ports: addresses_in(table, f"on_{ports}") for ports in ("cluster", "management")}
 
     def load(self, admission: Admission) -> None:
-        """Replace the table in one transaction. Rules that cannot be loaded do not stay."""
+        """Replace the table in one transaction. Rules that cannot be loaded are not written."""
         os.umask(0o022)
         texts = self._rules(admission).files(find_nft())
         for path in filter(is_foreign, texts):
             raise OSError(f"the collection has not written {path}, so move that file away")
-        path = RULES % self._service
-        self._write(path, texts.pop(path))
-        try:
-            self._run_script(read_text(path))
-        except OSError:
-            self._files.replace(path, self._files.replaced.get(path))
-            raise
+        self._run_script(texts[RULES % self._service], "--check")
         for path, text in texts.items():
             self._write(path, text)
+        self._run("/bin/sh", SCRIPT % self._service, "load")
         self._files.replace(LINK.format(self._service), {"link": OWN_UNIT % self._service})
         if set(self._files.changed) != {RULES % self._service}:
             self._run("systemctl", "daemon-reload")
+        self._run("systemctl", "start", TIMER % self._service)
 
     def widen(self, admission: Admission) -> None:
         """Add to what the host has now, which another run may just have changed."""
         state = FilterState.from_data(read_filter(self._module, self._service))
         widened = state.admission.widened(admission)
-        if state.is_in_order and widened != state.admission:
+        if state.has_rules and widened != state.admission:
             self.load(widened)
 
     def admit_guests(self, admission: Admission) -> None:
@@ -92,10 +88,10 @@ class FilterChange:
     def _write(self, path: str, text: str) -> None:
         self._files.replace(path, {"content": text, "mode": 0o644, "owner": [0, 0]})
 
-    def _run_script(self, script: str) -> None:
+    def _run_script(self, script: str, *options: str) -> None:
         if not find_nft():
             raise OSError("the host lacks the program nft of the package nftables")
-        self._run(find_nft(), "-f", "-", script=f"{script}\n")
+        self._run(find_nft(), *options, "-f", "-", script=f"{script}\n")
 
     def _run(self, *words: str, script: str | None = None) -> None:
         """Ansible's run_command would hide why nft has ended before it read the script."""

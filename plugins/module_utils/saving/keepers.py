@@ -10,8 +10,9 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import Any
 
-from ..api.client import Client, Endpoint, EndpointTrouble
+from ..api.client import Answer, Client, Endpoint, EndpointTrouble
 from ..api.endpoints import at_port
+from ..api.routing import current_way
 from ..cluster.balancers import Balancer, Records
 from ..cluster.look import Look
 from ..cluster.quorum import majority
@@ -20,6 +21,7 @@ from .choice import choose
 from .versions import MOST, Keepers, Report, report_from
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 1.0, 2.0
+FORBIDDEN = 403  # what a host gets that may not use the management port
 BALANCER_FORM = {
     "name": str,
     "interval": float,
@@ -62,21 +64,39 @@ def _balancer_from(entry: Mapping[str, Any]) -> Balancer:
 
 
 def _read(members: Sequence[Endpoint], port: int, path: str) -> dict[str, Any]:
-    """Member -> the document of its keeper, or None."""
+    """Return the document of each member's keeper that gives one.
+
+    While no node runs, only the keepers show a controller that it has to go through the hosts.
+    """
     endpoints = keepers_of(members, port)
+    way = current_way()
+    was_direct = way is not None and way.is_direct
+    answers = _ask(endpoints, path)
+    if way and was_direct and any(answer.status == FORBIDDEN for answer in answers.values()):
+        way.go_through_hosts()
+        answers = _ask(endpoints, path)
+    return {
+        member: answer.cleaner.document(answer.document)
+        for member, answer in answers.items()
+        if answer.status != FORBIDDEN
+    }
+
+
+def _ask(endpoints: Sequence[Endpoint], path: str) -> dict[str, Answer]:
+    """Return the answer of each member's keeper, without those that give none."""
     if not endpoints:
         return {}
     client = Client(endpoints, connect_timeout=CONNECT_TIMEOUT, read_timeout=READ_TIMEOUT)
 
-    def ask(endpoint: Endpoint) -> Any:
+    def ask(endpoint: Endpoint) -> Answer | None:
         try:
-            return client.cleaner.document(client.read(endpoint, path, retries=0).document)
+            return client.read(endpoint, path, accept=(200, FORBIDDEN), retries=0)
         except EndpointTrouble:
             return None
 
     with closing(client):
         answers = zip(endpoints, client.ask_all(ask))
-    return {str(endpoint.name): document for endpoint, document in answers}
+    return {str(endpoint.name): answer for endpoint, answer in answers if answer}
 
 
 def is_saved(reports: Mapping[str, Report], look: Look) -> bool:

@@ -113,7 +113,8 @@ class Rollout:
             state = before[host]
             self._say(f"{host} loads its packet filter, and its node keeps running.")
             _demand(self._hosts.visit({host: _request(admission)}))
-            rollback[host] = _request(state.admission if state.is_in_order else None)
+            had_table = state.is_in_order or state.admitted is not None
+            rollback[host] = _request(state.admission if had_table else None)
             seconds = 0.0 if state.is_in_order else WATCH_SECONDS
             if why := self._cluster.why_not_healthy(host, healthy, seconds):
                 _demand(self._hosts.visit(rollback))

@@ -63,12 +63,12 @@ class WantedFilters:
             inspected = self.inspected(host)
             has_node = inspected.active or inspected.peers or host in starting or state.is_installed
             if host not in plan.everyone:
-                if state.is_in_order and self.is_on(host):
+                if state.has_rules and self.is_on(host):
                     wanted[host] = state.admission.widened(self.exact(host, plan.members))
             elif not self.is_on(host):
                 wanted[host] = None
             elif has_node:
-                present = state.admission if state.admission.members else self._of_running_nodes
+                present = state.admission if state.has_rules else self._of_running_nodes
                 wanted[host] = present.widened(self.exact(host, plan.members))
         return wanted
 
@@ -78,7 +78,7 @@ class WantedFilters:
             host: self.exact(host, plan.members, has_restarted=host in restarted)
             for host, state in self.states.items()
             if host in plan.everyone and self.members[host]["id"] in plan.members
-            if state.is_in_order and self.is_on(host)
+            if state.has_rules and self.is_on(host)
         }
 
     def exact(self, host: str, ids: Collection[str], has_restarted: bool = False) -> Admission:
@@ -95,10 +95,13 @@ class WantedFilters:
         def ports_named(*names: str) -> list[str]:
             return sorted({f"{one.port}/{one.protocol}" for one in ports if one.name in names})
 
+        # With HTTP/3, Aether also serves the management API over UDP.
+        management = {one.port for one in ports if one.name == "management"}
+        over_udp = [f"{port}/udp" for port in management]
         networks = {entry: [entry] for entry in value_of("aether_management_from", variables)}
         return Admission(
             cluster_ports=ports_named("cluster", "gossip"),
-            management_ports=ports_named("management"),
+            management_ports=sorted([*ports_named("management"), *over_udp]),
             members={node: entries for node, entries in self._members.items() if node in ids},
             clients={**self._clients, **networks},
         )

@@ -86,6 +86,7 @@ def keeper_files(
         "jar": of("install_dir") + "/current/aether-node.jar",
         "maintenance": "%s/%s" % (of("install_dir"), MARK),
         "lock": of("lock_path"),
+        "service": node,
         "node_run": "/run/systemd/units/invocation:%s.service" % node,
         "start_environment": "/run/%s/start.env" % node,
         "listen": of("keeper_listen"),

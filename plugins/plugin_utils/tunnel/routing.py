@@ -120,6 +120,11 @@ class Way:
         for relay in self._relays.values():
             relay.end()
 
+    def go_through_hosts(self) -> None:
+        self._is_through = True
+        if self._notes.add(THROUGH):
+            self._say(BY_SSH)
+
     def connect(self, address: str, port: int, timeout: float) -> socket.socket:
         if self._is_through:
             tried = self._from_a_host(address, port, timeout)

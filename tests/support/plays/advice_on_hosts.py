@@ -60,6 +60,7 @@ def disabled_keeper(lab):
 
 @case("firewall")
 def flushed_tables(lab):
+    lab.pool.exec("n2", "systemctl", "stop", "aether-firewall.timer")  # it would repair the table
     lab.pool.exec("n2", "nft", "delete", "table", "inet", "pragmatica_aether")
     yield "n2: the packet filter is missing"
 

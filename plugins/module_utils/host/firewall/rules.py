@@ -6,16 +6,16 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import re
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass
-from ipaddress import collapse_addresses, ip_network
+from ipaddress import collapse_addresses, ip_address, ip_network
 from typing import Any
 
 from ..system.unit import MARK, UNIT
 from .admission import Admission, Sources, entries_of
+from .repair import SCRIPT, TIMER, repair_files
 
 RULES = "/etc/%s-firewall.nft"
 OWN_UNIT = UNIT % "%s-firewall"
@@ -55,10 +55,10 @@ table inet {name} {{
 """
 # A refusal sends the controller through ssh at once, where silence would cost a timeout.
 SHUT_OUT = """\
-chain strangers {{
+chain strangers {
     meta l4proto tcp counter reject with tcp reset
-    counter drop comment "{checksum}"
-  }}"""
+    counter drop
+  }"""
 NOTE_SOURCE = """\
 set {chain}_ip {{ type ipv4_addr; flags dynamic; size 64; }}
   set {chain}_ip6 {{ type ipv6_addr; flags dynamic; size 64; }}
@@ -72,13 +72,17 @@ UNIT_TEXT = """\
 Description=Packet filter of {service}.service
 Before={service}.service
 After=nftables.service
+Wants={timer}
 StartLimitIntervalSec=0
-# The node requires this unit, and would stop with it. To load the table again, start the unit.
+# The node requires this unit, and would stop with it. To repair the table, start the unit.
 RefuseManualStop=yes
 
 [Service]
 Type=oneshot
-ExecStart={load}
+ExecStart=/bin/sh {script} repair
+# The journal gets each repair, but not each start by the timer.
+SyslogLevel=notice
+LogLevelMax=notice
 """
 DROP_IN_TEXT = """\
 {mark}
@@ -111,20 +115,23 @@ class Rules:
         except (IndexError, KeyError, TypeError, ValueError):
             return None
 
-    @property
-    def checksum(self) -> str:
-        """The loaded table has it, which shows that it is the one of the file."""
-        return hashlib.sha256(self._record().encode()).hexdigest()[:16]
-
     def files(self, nft: str) -> dict[str, str]:
         """Return the text of each file by its path. ``nft``: the path of that program."""
         service = self.service
-        values = {"mark": MARK, "service": service, "load": f"{nft} -f {RULES % service}"}
+        values = {"mark": MARK, "service": service}
+        unit = UNIT_TEXT.format(**values, script=SCRIPT % service, timer=TIMER % service)
         return {
             RULES % service: f"{MARK}\n# {self._record()}\n{self._enforcing_table()}",
-            OWN_UNIT % service: UNIT_TEXT.format(**values),
-            DROP_IN % service: DROP_IN_TEXT.format(**values),
+            **repair_files(service, nft, table_name(service), RULES % service),
+            OWN_UNIT % service: unit,
+            DROP_IN % service: DROP_IN_TEXT.format(**values, load=f"{nft} -f {RULES % service}"),
         }
+
+    def admits(self, address: str) -> bool:
+        """Tell whether an address may use the management port, also by a host name."""
+        source = ip_address(address)
+        networks = self.networks(self.admission.entries, source.version)
+        return any(source in network for network in networks)
 
     def counting_table(self) -> str:
         """Return a table that only notes whom these rules would shut out.
@@ -145,7 +152,7 @@ class Rules:
         return self._table(
             name=table_name(self.service),
             priority=-10,
-            strangers=SHUT_OUT.format(checksum=self.checksum),
+            strangers=SHUT_OUT,
             of_cluster="strangers",
             of_management="strangers",
         )

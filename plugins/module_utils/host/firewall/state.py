@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import json
 import os
 import shutil
@@ -21,6 +22,7 @@ from ..system.addresses import clients_of, own_addresses
 from ..system.machine import read_text
 from ..system.unit import is_foreign
 from .admission import Admission
+from .repair import LOADED, SCRIPT, TIMER, TIMER_FILE
 from .rules import COUNTING, DROP_IN, FAMILIES, LINK, OWN_UNIT, RULES, Rules, table_name
 
 SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
@@ -35,9 +37,17 @@ class FilterState:
     clients: Sequence[str] = ()  # they use the management port
     has_nft: bool = False
     is_installed: bool = False  # it has one of the files
-    is_in_order: bool = False  # it has all files as they were written, and their table is loaded
+    is_in_order: bool = (
+        False  # its files and its table are as they were written, and the timer runs
+    )
     admission: Admission = field(default_factory=Admission)  # that of the files
     admitted: Sequence[str] | None = None  # to all ports, by the loaded table; None without one
+    guests: Sequence[str] = ()  # those of them whose place expires
+
+    @property
+    def has_rules(self) -> bool:
+        """Tell whether the host has a file of rules, from which it repairs its table."""
+        return bool(self.admission.members)
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> FilterState:
@@ -60,15 +70,18 @@ def read_filter(module: Any, service: str, management_port: int = 0) -> Data:
         clients=clients_of(management_port),
         has_nft=bool(nft),
         is_installed=bool(installed_files(service)),
-        is_in_order=bool(rules and _is_loaded(rules, table) and _has_files(rules, nft)),
+        is_in_order=bool(rules and table and _has_files(rules, nft) and _is_kept(module, service)),
         admission=rules.admission if rules else Admission(),
         admitted=addresses_in(table, "members") if table else None,
+        guests=_guests_in(table),
     )
     return asdict(state)
 
 
-def _is_loaded(rules: Rules, table: Sequence[Data]) -> bool:
-    return any(part.get("rule", {}).get("comment") == rules.checksum for part in table)
+def _is_kept(module: Any, service: str) -> bool:
+    """Tell whether the whole table is the one of the file, and its timer runs."""
+    commands = (["/bin/sh", SCRIPT % service, "check"], ["systemctl", "is-active", TIMER % service])
+    return all(module.run_command(command)[0] == 0 for command in commands)
 
 
 def _has_files(rules: Rules, nft: str) -> bool:
@@ -84,16 +97,31 @@ def list_table(module: Any, name: str) -> list[Data]:
 
 def addresses_in(table: Sequence[Data], name: str) -> list[str]:
     """List the addresses in the two sets of this name."""
+    addresses = (element["val"] for element in _elements_in(table, name))
+    # A set that was replaced by hand may also have ranges.
+    return sorted(address for address in addresses if isinstance(address, str))
+
+
+def _guests_in(table: Sequence[Data]) -> list[str]:
+    return sorted(str(one["val"]) for one in _elements_in(table, "members") if "timeout" in one)
+
+
+def _elements_in(table: Sequence[Data], name: str) -> list[Data]:
+    """List the elements of the two sets of this name, each with its value as ``val``."""
     names = [f"{name}_{family}" for family in FAMILIES.values()]
     sets = [part["set"] for part in table if part.get("set", {}).get("name") in names]
     elements = [element for one in sets for element in one.get("elem", ())]
-    # An element that expires is a dictionary.
-    return sorted(one["elem"]["val"] if isinstance(one, dict) else one for one in elements)
+    return [one["elem"] if _has_details(one) else {"val": one} for one in elements]
+
+
+def _has_details(element: object) -> bool:
+    return isinstance(element, dict) and "elem" in element
 
 
 def installed_files(service: str) -> list[str]:
     """List the files of the filter. The rules are last, so that a removal can be repeated."""
-    paths = [LINK.format(service), DROP_IN % service, OWN_UNIT % service, RULES % service]
+    others = (DROP_IN, TIMER_FILE, OWN_UNIT, SCRIPT, RULES)
+    paths = [LINK.format(service), *(path % service for path in others)]
     return [path for path in paths if os.path.lexists(path) and not is_foreign(path)]
 
 
@@ -102,12 +130,25 @@ def remove_filter(module: Any, service: str) -> None:
     paths = installed_files(service)
     if not paths:
         return
+    module.run_command(["systemctl", "stop", TIMER % service])
+    with open(LOADED % service, "ab") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # a repair may be under way
+        os.unlink(lock.name)
+        _delete_tables(module, service)
+        _remove_files(paths)
+    module.run_command(["systemctl", "daemon-reload"])
+    module.run_command(["systemctl", "reset-failed", os.path.basename(OWN_UNIT % service)])
+
+
+def _delete_tables(module: Any, service: str) -> None:
     name = table_name(service)
     for table in (name, name + COUNTING) if find_nft() else ():
         module.run_command([find_nft(), "delete", "table", "inet", table])  # it may not be loaded
+
+
+def _remove_files(paths: Sequence[str]) -> None:
     for path in map(Path, paths):
         path.unlink()
         if path.parent.suffix in (".d", ".requires"):
             with suppress(OSError):  # others have files there
                 path.parent.rmdir()
-    module.run_command(["systemctl", "daemon-reload"])

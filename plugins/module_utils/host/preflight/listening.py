@@ -19,8 +19,8 @@ from pathlib import Path
 from typing import Any
 
 from ...basics.errors import Data
+from ..system.ports import LISTENER
 
-LISTENER = "aether-listener"  # name of the process, of which Linux keeps 15 characters
 DATAGRAM = 1200  # bytes, the packet size that QUIC needs
 QUESTION, ANSWER = b"aether-preflight?", b"aether-preflight!"
 # Seconds to stay after a test packet: if all hosts have tested all ports, and if not. In the first

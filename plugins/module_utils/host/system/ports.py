@@ -11,6 +11,8 @@ from typing import Any, NamedTuple
 
 GOSSIP_OFFSET = 100  # the gossip port is always the cluster port + 100 (docs/product.md 1)
 KEEPER = "keeper"  # the name of its port
+# The process that holds the free ports for a preflight. Linux keeps 15 characters of a name.
+LISTENER = "aether-listener"
 
 
 class Port(NamedTuple):

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 from .machine import read_text
+from .ports import LISTENER
 from .process import processes
 from .unit import Unit, main_process
 
@@ -24,12 +25,18 @@ def listening(protocol: str) -> list[tuple[str, int]]:
 
 
 def ports_of_others(unit: Unit) -> dict[str, list[int]]:
-    """List, for each protocol, the ports on which processes outside of this service listen."""
-    of_service = [process for process in processes() if unit["Id"] in process.units]
+    """List, for each protocol, the ports on which processes outside of this service listen.
+
+    The listener of a preflight ends by itself. A socket counts only if it is there before and
+    after the processes are read, because the node may just start or end.
+    """
+    before = {protocol: set(listening(protocol)) for protocol in IN_USE}
+    of_service = [one for one in processes() if unit["Id"] in one.units or one.name == LISTENER]
     own = {link for process in (main_process(unit), *of_service) for _at, link in process.opened()}
+    lasting = {protocol: before[protocol].intersection(listening(protocol)) for protocol in IN_USE}
     return {
-        protocol: sorted({port for link, port in listening(protocol) if link not in own})
-        for protocol in IN_USE
+        protocol: sorted({port for link, port in sockets if link not in own})
+        for protocol, sockets in lasting.items()
     }
 
 

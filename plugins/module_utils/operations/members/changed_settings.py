@@ -4,7 +4,8 @@
 
 """Judges the heap and the ports that the next start of a node changes, as the preflight does.
 
-A setting that stays is not judged: the node runs with it, and a restart may be urgent.
+A setting that stays is not judged: the node runs with it, and a restart may be urgent. But the host
+of a node that returns may have changed meanwhile, so all of them are judged there.
 """
 
 from __future__ import annotations
@@ -44,6 +45,13 @@ def _as_accepted(host: Host, finding: Finding) -> Finding:
     return finding
 
 
+def _is_returning(host: Host) -> bool:
+    """Tell whether the node is down, or has just crashed, and its launcher is to start it again."""
+    state = host.state
+    is_down = not state.active or bool(state.crashes)
+    return state.has_launcher and is_down and not (host.retired or state.foreign)
+
+
 def _heaps(arguments: Sequence[str], pattern: re.Pattern[str] = HEAP) -> list[tuple[str, float]]:
     """List the arguments that set the heap, with its size in MB. Java takes the last one."""
     matches = filter(None, map(pattern.fullmatch, arguments))
@@ -61,7 +69,7 @@ def _of_heap(host: Host) -> Iterator[Finding]:
     else:
         setting = f"aether_heap {argument.removeprefix('-Xmx')}"
     finding = heap_finding(setting, size, memory_mb)
-    if finding and _heap_may_grow(host, size):
+    if finding and (_is_returning(host) or _heap_may_grow(host, size)):
         yield finding
 
 
@@ -85,15 +93,18 @@ def _heap_may_grow(host: Host, size: float) -> bool:
     return not {"-Xmx", "-XX:MaxHeapSize"}.isdisjoint([*changes.changed, *changes.added])
 
 
-def _new_ports(host: Host) -> Iterator[tuple[str, str, int]]:
-    """Yield the name, protocol and number of each port that the node does not have yet."""
+def _ports_to_open(host: Host) -> Iterator[tuple[str, str, int]]:
+    """Yield each port that the node does not have yet: how a sentence begins, protocol, number."""
     for variable, protocol in ((MANAGEMENT, "tcp"), (APPLICATION, "tcp"), (CLUSTER, "udp")):
         port = host.wanted.ports[variable]
-        if host.state.configured_ports.get(variable, port) == port:
+        is_changed = host.state.configured_ports.get(variable, port) != port
+        if not (is_changed or _is_returning(host)):
             continue
-        yield variable, protocol, port
+        verb = "changes to" if is_changed else "is"
+        yield f"{variable} {verb}", protocol, port
         if variable == CLUSTER:
-            yield f"the gossip port ({CLUSTER} + {GOSSIP_OFFSET})", protocol, port + GOSSIP_OFFSET
+            gossip = f"the gossip port ({CLUSTER} + {GOSSIP_OFFSET})"
+            yield f"{gossip} {verb}", protocol, port + GOSSIP_OFFSET
 
 
 def _of_ports(host: Host) -> Iterator[Finding]:
@@ -101,12 +112,12 @@ def _of_ports(host: Host) -> Iterator[Finding]:
     keeper_port = state.configured_ports.get(KEEPER)
     keeper_moves = keeper_port != host.wanted.ports[KEEPER]
     lowest = lowest_port(state.unprivileged_port_start, state.drop_ins)
-    for name, protocol, port in _new_ports(host):
+    for opening, protocol, port in _ports_to_open(host):
         is_freed = keeper_moves and port == keeper_port
         is_taken = port in state.ports_of_others.get(protocol, ()) and not is_freed
         holder = "another process, which preflight names" if is_taken else ""
-        change = f"{name} changes to {port}/{protocol}, but that port"
-        yield from unusable_port(change, port, holder, lowest)
+        subject = f"{opening} {port}/{protocol}, but that port"
+        yield from unusable_port(subject, port, holder, lowest)
 
 
 def _of_reused_port(host: Host) -> Iterator[Finding]:

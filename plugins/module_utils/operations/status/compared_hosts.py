@@ -55,6 +55,19 @@ def _describe_lock(hosts: Sequence[Host]) -> str:
     )
 
 
+def guest_lines(hosts: Sequence[Host]) -> list[str]:
+    """Name the addresses that the packet filters admit only for a while. That needs no remedy."""
+    guests = {host.id: host.state.firewall.get("guests", ()) for host in hosts}
+    addresses = sorted({address for of_host in guests.values() for address in of_host})
+    if not addresses:
+        return []
+    members = ", ".join(member for member, of_host in guests.items() if of_host)
+    return [
+        f"The packet filter of {members} admits {', '.join(addresses)} for now. A playbook admits"
+        " new hosts for ten minutes, to check them."
+    ]
+
+
 def _unread_certificates(hosts: Sequence[Host]) -> list[str]:
     findings = [
         Finding("certificate", f"the certificates were not compared. {reason}", node=host.id)

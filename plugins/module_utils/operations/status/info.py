@@ -38,7 +38,7 @@ from .attention import (
     attention_lines,
     route_lines,
 )
-from .compared_hosts import not_compared
+from .compared_hosts import guest_lines, not_compared
 from .document import SUBSETS, gather
 from .examination import Examination
 from .lost_members import outdated_line
@@ -160,6 +160,7 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         *([] if is_stopped else examined.application.lines()),
         *route_lines(examined.routing, extras),
         *(not_compared(examined.hosts, bool(session.disks)) if params["compare"] else []),
+        *guest_lines(examined.hosts),
         *attention_lines(advised, params["command"]),
     ]
     saved = {

@@ -20,7 +20,12 @@ from aether.host.system.machine import read_text
 from .bounded_server import BoundedServer
 from .host import Host
 from .listener import listen
+from .readers import is_admitted, is_local
 from .readiness import Readiness
+
+FOR_STRANGERS = (
+    "The health check is GET /ready. Only hosts that may use the management port get more."
+)
 
 
 def report(host: Host) -> dict[str, Any]:
@@ -65,6 +70,8 @@ class Handler(BaseHTTPRequestHandler):
         host = self.server.host
         if path == "/ready":
             self._answer_health_check()
+        elif path in ("", "/balancers") and not self._may_read():
+            self._answer(403, {"error": FOR_STRANGERS})
         elif path == "/balancers":
             self._answer(200, {"balancers": [asdict(each) for each in host.checks.balancers()]})
         elif not path:
@@ -73,6 +80,11 @@ class Handler(BaseHTTPRequestHandler):
             self._answer(404, {"error": "Unknown path. The health check is GET /ready."})
 
     do_HEAD = do_OPTIONS = do_GET  # the default methods of some health checks
+
+    def _may_read(self) -> bool:
+        client = self.client_address[0]
+        own = self.connection.getsockname()[0]
+        return is_local(client, own) or is_admitted(client, self.server.host.config.service)
 
     def _answer_health_check(self) -> None:
         why = self.server.readiness.why_not()

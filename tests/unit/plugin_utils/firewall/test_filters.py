@@ -12,12 +12,17 @@ from dataclasses import asdict, replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.firewall.admission import (
     Admission,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.firewall.rules import Rules
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.firewall.state import (
     FilterState,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
+    compared_hosts,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.firewall import findings
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.firewall.filter_hosts import Visits
@@ -34,10 +39,11 @@ from support.plays.hostvars import HostVars
 THREE = ["n1", "n2", "n3"]
 FORMED = Admission(
     cluster_ports=["8090/udp", "8190/udp"],
-    management_ports=["8080/tcp"],
+    management_ports=["8080/tcp", "8080/udp"],
     members={f"n{n}": [f"10.0.0.{n}", f"10.1.0.{n}"] for n in (1, 2, 3)},
 )
 IN_ORDER = FilterState(has_nft=True, is_installed=True, is_in_order=True, admission=FORMED)
+CHANGED = replace(IN_ORDER, is_in_order=False, admitted=["10.0.0.1"])
 
 
 def host(number, state=IN_ORDER, active=True, **variables):
@@ -105,12 +111,28 @@ def test_a_host_that_the_run_leaves_out_gets_no_first_filter_and_loses_none():
     assert list(WantedFilters(left_out).before_steps(plan(everyone=["n1"]))) == ["n1"]
 
 
+def test_a_changed_filter_follows_the_members_because_its_file_is_loaded_again():
+    filters = WantedFilters(inventory(n2=host(2, CHANGED), n4=host(4, FilterState(), active=False)))
+    growth = plan([*THREE, "n4"], everyone=["n4"], starting=["n4"])
+    assert "n4" in filters.before_steps(growth)["n2"].members
+    assert list(filters.at_end(plan(["n1", "n2"]), [])["n2"].members) == ["n1", "n2"]
+
+
+def test_status_names_the_guests():
+    states = {"n1": replace(IN_ORDER, guests=["10.0.0.4", "10.0.0.5"]), "n2": IN_ORDER}
+    hosts = [Host(id=name, state=HostState(firewall=asdict(one))) for name, one in states.items()]
+    [line] = compared_hosts.guest_lines(hosts)
+    assert line.startswith("The packet filter of n1 admits 10.0.0.4, 10.0.0.5 for now.")
+    assert compared_hosts.guest_lines(hosts[1:]) == []
+
+
 def test_the_port_of_a_running_node_stays_closed_until_it_restarts():
     n1 = host(1, aether_management_port=9080)
     n1["aether__host"]["configured_ports"] = {"aether_management_port": 8080}
     filters = WantedFilters(inventory(n1=n1))
-    assert filters.at_end(plan(), [])["n1"].management_ports == ["8080/tcp", "9080/tcp"]
-    assert filters.at_end(plan(), ["n1"])["n1"].management_ports == ["9080/tcp"]
+    previous, new = ["8080/tcp", "8080/udp"], ["9080/tcp", "9080/udp"]
+    assert filters.at_end(plan(), [])["n1"].management_ports == previous + new
+    assert filters.at_end(plan(), ["n1"])["n1"].management_ports == new
 
 
 def test_clients_get_only_the_management_port():
@@ -194,6 +216,13 @@ def test_a_failed_check_brings_the_previous_filters_back():
         world.roll_out({"n1": FilterState(), "n2": wider, "n3": FilterState()})
     after_count = ["loaded n1", "check", "loaded n2", "check", "absent n1", "loaded n2"]
     assert world.events[3:] == after_count
+
+
+def test_a_failed_check_does_not_open_a_host_whose_table_was_changed():
+    world = World(breaks_at="n1")
+    with pytest.raises(AetherError, match="taken away again from n1"):
+        world.roll_out({"n1": CHANGED})
+    assert world.events == ["counted n1", "loaded n1", "check", "loaded n1"]
 
 
 def test_no_test_can_run_the_collection_s_nft_on_this_machine():

@@ -34,12 +34,15 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     info,
     support_bundle,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import ask_keepers
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import (
+    ask_for_balancers,
+    ask_keepers,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import relay
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import routing as way
 from simnode.testing import SimCluster
 from support.clusters.fakes import run
-from support.clusters.tls_servers import node_context, served
+from support.clusters.tls_servers import Answers, node_context, served
 
 pytestmark = pytest.mark.processes
 
@@ -266,6 +269,21 @@ def test_keepers_take_the_same_way(play, member):
     with play.task():
         ask_keepers([endpoint], port_of(endpoint))
     assert play.started[:1] == ["n1"]
+
+
+def test_keepers_that_refuse_the_controller_are_asked_through_the_hosts(play, member, monkeypatch):
+    def answer(handler):
+        handler.send_response(200 if play.started else 403)
+        handler.end_headers()
+        handler.wfile.write(b'{"balancers": []}')
+        handler.close_connection = True
+
+    monkeypatch.setattr(Answers, "do_GET", answer)
+    endpoint = member()
+    assert ask_for_balancers([endpoint], port_of(endpoint)) == {}  # as on a host, without a way
+    with play.task():
+        assert ask_for_balancers([endpoint], port_of(endpoint)) == {"n1": {}}
+    assert play.said == [way.BY_SSH]
 
 
 def test_the_program_of_the_runbook_gets_a_port_here(play, member):

@@ -118,5 +118,30 @@ def test_nothing_gets_the_previous_management_port_in_the_same_run(variables, st
     assert found == [("port_taken", "error")]
 
 
+RETURNING = {**DOWN, "active": False, "has_launcher": True}
+CHANGED_HOSTS = [
+    ({"ports_of_others": {"udp": [8190]}}, "port_taken"),
+    ({"ports_of_others": {"udp": [8090]}}, "port_taken"),
+    ({"ports_of_others": {"tcp": [8080]}}, "port_taken"),
+    ({"ports_of_others": {"tcp": [8070]}}, "port_taken"),
+    ({"unprivileged_port_start": 8071}, "port_privileged"),
+    ({"machine": {"memory_mb": 200}}, "heap"),
+]
+
+
+@pytest.mark.parametrize(("change", "code"), CHANGED_HOSTS, ids=str)
+def test_the_host_of_a_returning_node_is_judged_like_a_new_one(change, code):
+    running = {**change, "active": True, "has_launcher": True}
+    assert judged({}, state={**RETURNING, **change}) == [(code, "error")]
+    assert judged({}, state={**running, "crashes": {"count": 2}}) == [(code, "error")]
+    assert judged({}, state={**RETURNING, **change}, accepted=[code]) == [(code, "warning")]
+    assert judged({}, state=running) == []
+
+
+def test_a_returning_node_minds_neither_its_keeper_nor_another_protocol():
+    others = {"ports_of_others": {"tcp": [9186, 8190], "udp": [8070]}}
+    assert judged({}, state={**RETURNING, **others}) == []
+
+
 def test_the_port_of_a_keeper_that_is_not_wanted_does_not_count():
     assert judged({MANAGEMENT: 8180, KEEPER: 8080}, keeps_states=False) == []
