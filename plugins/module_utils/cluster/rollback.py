@@ -29,6 +29,7 @@ class Former:
     release: str
     enabled: bool
     at: float
+    has_launcher: bool = False
 
     @property
     def peers(self) -> tuple[str, ...]:
@@ -44,6 +45,7 @@ class RollbackStep(Step):
     """The start of a node with its previous files."""
 
     port: int = 0  # of the cluster, in these files
+    has_launcher: bool = False  # with these files, it can join a running cluster
     identity: Mapping[str, object] | None = None  # a fresh id and peer list for its unit
 
 
@@ -68,6 +70,7 @@ def plan_rollback(noted: Mapping[str, Former], usable: Collection[str]) -> list[
         replace(
             RollbackStep(**vars(step)),
             port=members[host_of[step.node]].cluster_port,
+            has_launcher=members[host_of[step.node]].has_launcher,
             number=number,
             count=len(steps),
             host=host_of[step.node],

@@ -52,6 +52,7 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
         release=seen["release"],
         enabled=seen["enabled"],
         at=time.time(),
+        has_launcher=bool(seen.get("has_launcher")),
     )
     paths = []
     planned = run.plan.step_of(host)

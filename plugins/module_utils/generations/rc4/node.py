@@ -24,6 +24,8 @@ from ...host.config.configuration import OWN, Configuration, Tree, configure, va
 from ...host.config.node import Membership, Setup, tls_files
 from ...host.config.startup import Facts
 from .ids import fresh_number, id_of, name_in
+from .launch_rules import FOUNDERS
+from .live_change import growth_steps
 
 NAME, LABEL = "AETHER_CLUSTER_NAME", re.compile(r"[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
 STOP_TIMEOUT = 40  # seconds; the node gives up its own stop after 35
@@ -151,29 +153,48 @@ class Node:
         return startup.in_order(start, found, startup.ended(start, wanted["node"], CAUSES, remedy))
 
     def once_more(self, steps: Sequence[RollbackStep], used: Iterable[str]) -> list[RollbackStep]:
-        """With fresh ids. All in a peer list must run, so it lacks those that cannot."""
+        """Give the steps fresh ids. Three members found the cluster, and the others join it.
+
+        Without launchers none can join, so all are founders.
+        """
         size = max([size for size in self.SIZES if size <= len(steps)], default=0)
         if not size:
             text = "A cluster needs %d members, and only %d can start."
             raise AetherError("no_way_back", text % (self.SIZES[0], len(steps)))
-        names = [step.node for step in steps[:size]]
+        steps = steps[:size]
+        founding = FOUNDERS if all(step.has_launcher for step in steps) else size
+        names = [step.node for step in steps[:founding]]
         sockets = dict(entry.split(":", 1) for step in steps for entry in step.entries)
         number = fresh_number(used, names)
         ids = [id_of(name, number) for name in names]
         entries = ["%s:%s" % (node_id, sockets[name]) for node_id, name in zip(ids, names)]
-        return [
+        founders = [
             replace(
                 step,
                 node_id=node_id,
                 earlier=tuple(names[: names.index(step.node)]),
                 peers=tuple(names),
-                seats=size,
+                seats=founding,
                 entries=tuple(entries),
                 count=size,
                 identity={"node_id": node_id, "peers": entries},
             )
             for step, node_id in zip(steps, ids)
         ]
+        joins = growth_steps([step.node for step in steps[founding:]], names, founding)
+        joiners = [
+            replace(
+                step,
+                action=join.action,
+                peers=join.peers,
+                earlier=(),
+                seats=join.seats,
+                awaits_partner=join.awaits_partner,
+                count=size,
+            )
+            for step, join in zip(steps[founding:], joins)
+        ]
+        return [*founders, *joiners]
 
 
 def _cluster_name(setup: Setup) -> str:
