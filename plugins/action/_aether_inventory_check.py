@@ -24,6 +24,7 @@ from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
 from ..plugin_utils.core_version import too_old
 from ..plugin_utils.hosts.inventory_jar import refusal_of_change
+from ..plugin_utils.hosts.shared_values import refusal_of_differences
 from ..plugin_utils.inventory import ignored_input as check
 from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
 from ..plugin_utils.inventory.cluster_group import GROUP, given_by_command
@@ -158,6 +159,8 @@ class ActionModule(ActionBase):
             translation.translate_values(host, names)
         for host in inventory.hosts:
             translation.translate_instance(host)
+        if self._needs_all and (refusal := refusal_of_differences(inventory.nodes)):
+            yield refusal
         if self._change in UPGRADES and (refusal := refusal_of_change(self._change, hosts)):
             yield refusal
         for variables in hosts if self._needs_all else ():

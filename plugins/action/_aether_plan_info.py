@@ -16,6 +16,7 @@ from ..plugin_utils.firewall.findings import lines_of_plan
 from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.facts import for_plan
 from ..plugin_utils.hosts.inventory_jar import is_needed, jar_problem, refusal_of_change
+from ..plugin_utils.hosts.shared_values import refusal_of_differences
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.run_state import HostResults, RegisteredPlan
@@ -30,6 +31,9 @@ class ActionModule(HostsAction):
 
     def hosts(self, arguments: Data, inventory: Inventory) -> list[Data]:
         self._check_jar(inventory)
+        # A play with roles has no check of the inventory, and a JAR may have been downloaded since.
+        if refusal := refusal_of_differences(inventory.nodes):
+            raise AnsibleActionFail(refusal)
         hosts = for_plan(inventory, check=True, change=arguments.get("change", ""))
         problems = certificate_problems(self, inventory, arguments, hosts)
         return [{**host, "certificate_problem": problems.get(host["host"], "")} for host in hosts]
