@@ -7,6 +7,8 @@
 # --check shows what would be copied, migrated and replaced.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
+  vars:
+    aether__deploys: true
 
 - name: Release the application
   hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"

@@ -306,6 +306,11 @@ class HostResults:
         return bool(self._variables.get("aether__checks_identity"))
 
     @property
+    def is_deployment(self) -> bool:
+        """The playbook deploy sets this for its check of the inventory."""
+        return bool(self._variables.get("aether__deploys"))
+
+    @property
     def written_places(self) -> Sequence[str]:
         """A playbook names here the variables of the places that only it writes to."""
         return self._variables.get("aether__writes") or []

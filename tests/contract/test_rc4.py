@@ -580,10 +580,9 @@ def test_what_the_leader_checks_in_the_jars(manifests, resources, toml, refusal)
     assert running(world) == ({} if refusal else {"1.0.0": 3})
 
 
-@pytest.mark.parametrize("resolves", [False, True])
-def test_validation_without_the_jars(resolves):
-    answer = post(formed(validates_jars=resolves), "/blueprints/validate", BLUEPRINT)
-    assert (answer.status, answer.body["valid"]) == (200, not resolves)
+def test_validation_needs_no_jars():
+    answer = post(formed(), "/blueprints/validate", BLUEPRINT)
+    assert (answer.status, answer.body["valid"]) == (200, True)
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import codecs
 
-from .errors import AetherError
+from .errors import AetherError, Data
 from .limits import BLUEPRINT_SIZE
 
 try:
@@ -21,6 +21,7 @@ except ImportError:
 toml = tomllib  # None without either
 
 MARK = "\ufeff"  # of the byte order
+TOO_LARGE = "a whole number has more than 64 bits"
 
 
 def read_text(path: str) -> str:
@@ -41,3 +42,28 @@ def read_text(path: str) -> str:
 def plain(text: str) -> str:
     """Without a byte-order mark, and with a newline at the end of each line."""
     return text.lstrip(MARK).replace("\r\n", "\n").replace("\r", "\n")
+
+
+def parse_toml(text: str) -> Data:
+    """Parse a user's TOML. Raises ValueError with the reason, whatever is wrong with it."""
+    try:
+        document: Data = toml.loads(text)
+        is_too_large = _has_huge_number(document)
+    except toml.TOMLDecodeError:
+        raise
+    except RecursionError:
+        raise ValueError("its values are nested too deeply") from None
+    except ValueError:  # Python converts only so many digits
+        is_too_large = True
+    if is_too_large:
+        raise ValueError(TOO_LARGE)
+    return document
+
+
+def _has_huge_number(value: object) -> bool:
+    """Tell whether a number exceeds the range of TOML. Python reads it, and may not print it."""
+    if isinstance(value, dict):
+        return any(map(_has_huge_number, value.values()))
+    if isinstance(value, list):
+        return any(map(_has_huge_number, value))
+    return isinstance(value, int) and not -(2**63) <= value < 2**63

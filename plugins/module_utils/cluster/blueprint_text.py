@@ -13,11 +13,11 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
-from itertools import filterfalse
+from itertools import filterfalse, takewhile
 
 from ..basics.errors import Data
 from ..basics.names import as_node_writes
-from ..basics.text_files import toml
+from ..basics.text_files import parse_toml
 
 # A missing end is accepted, so that no part of a broken file is searched twice.
 STRING_OR_COMMENT = "|".join(
@@ -123,6 +123,12 @@ def with_lines(text: str, lines: str, needs_them: Callable[[Data], bool]) -> str
     return "".join(changed)
 
 
+def has_inline_slices(text: str) -> bool:
+    """Tell whether the slices stand in ``slices = [...]`` instead of ``[[slices]]`` tables."""
+    at_the_top = takewhile(lambda statement: not _is_header(statement), _statements(text))
+    return "slices" in map(_key_of, at_the_top)
+
+
 def noted_counts(text: str) -> dict[str, int]:
     """Read the user's counts that the collection has replaced. 0 for any other slice."""
     if COUNT_NOTE not in text:
@@ -171,8 +177,8 @@ def _tables(text: str) -> Iterator[tuple[str, Data | None]]:
         tables[-1].append(statement)
     for table in map("".join, tables):
         try:
-            slices = toml.loads(table).get("slices")
-        except (toml.TOMLDecodeError, RecursionError):
+            slices = parse_toml(table).get("slices")
+        except ValueError:
             slices = None
         is_slice = table.lstrip().startswith("[[") and isinstance(slices, list)
         yield table, slices[0] if is_slice else None

@@ -11,12 +11,13 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Callable, cast
 
 from ..basics.findings import Finding, about
-from ..basics.limits import BLUEPRINT_SIZE, INSTANCES, SLICES
+from ..basics.limits import BLUEPRINT_SIZE, INSTANCES, NAME_LENGTH, SLICES
 from ..basics.names import as_node_writes, base, is_artifact
-from ..basics.text_files import plain, toml
+from ..basics.text_files import parse_toml, plain, toml
 from .blueprint_text import (
     COUNT_NOTE,
     DEFAULT_NOTE,
+    has_inline_slices,
     normalized,
     noted_counts,
     noted_defaults,
@@ -28,6 +29,10 @@ BLUEPRINT_KEYS = ("id", "version", "slices", "security", "resources", "config", 
 OVERRIDES = (
     "[security.overrides] only take effect on the member that gets the request, until it restarts."
     " Set the security of routes in the slice itself."
+)
+INLINE_SLICES = (
+    "slices: begin each slice with a line [[slices]]. Aether from 1.0.0-rc4 on finds no slice in"
+    " slices = [...]."
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
 SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")  # of 1.0.0-rc4
@@ -43,6 +48,7 @@ class Slice:
     maximum: int = field(default=0, compare=False)  # 0 for none; only its file shows it
     default_minimum: int = field(default=0, compare=False)  # 0 if the user has written one
     written_instances: int = field(default=0, compare=False)  # the user's, if they were replaced
+    is_scaled: bool = field(default=False, compare=False)  # the text still has the user's count
 
     @property
     def own_instances(self) -> int:
@@ -135,6 +141,8 @@ def coordinate_findings(text: Any, where: str) -> list[str]:
         return [
             "%s is missing. Give group:artifact:version, such as org.example:shop:1.0.0." % where
         ]
+    if isinstance(text, str) and len(text) > NAME_LENGTH.most:
+        return [f"{where}: '{text[:40]}...' {NAME_LENGTH.exceeded}."]
     rule = (
         "%s: %r is not group:artifact:version, such as org.example:my-slice:1.0.0 or 1.0.0-rc1. Use"
         " small letters, digits and '-'. The group has two or more names."
@@ -154,9 +162,11 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
     text = normalized(plain(text))
     text = _with_instances(text, instances) if instances > 1 else text
     try:
-        document = toml.loads(text)
-    except (toml.TOMLDecodeError, RecursionError) as error:
+        document = parse_toml(text)
+    except ValueError as error:
         return None, ["The blueprint is not valid TOML: %s." % error], []
+    if instances > 1 and has_inline_slices(text):
+        return None, [INLINE_SLICES], []
     entries, security = document.get("slices", []), document.get("security")
     if not isinstance(entries, list) or not all(isinstance(e, dict) for e in entries):
         return None, ["slices: must be tables, each beginning with [[slices]]."], []
@@ -260,6 +270,17 @@ def with_counts(
     return from_toml(with_notes(text, COUNT_NOTE, written))[0] or blueprint
 
 
+def with_scaled_counts(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+    """Expect these counts of the slices, and leave the text as the user has written it."""
+    slices = [
+        replace(s, instances=counts[s.artifact], written_instances=s.instances, is_scaled=True)
+        if s.artifact in counts
+        else s
+        for s in blueprint.slices
+    ]
+    return replace(blueprint, slices=tuple(slices))
+
+
 def to_toml(blueprint: Blueprint) -> str:
     lines = ['id = "%s"' % blueprint.id]
     for entry in blueprint.slices:
@@ -279,5 +300,10 @@ def read_for(
     """Parse a blueprint. Ask the cluster for its ``floor`` only if the result depends on it."""
     if len(text.encode(errors="replace")) > BLUEPRINT_SIZE.most:
         return None, [f"The text {BLUEPRINT_SIZE.exceeded}."], []
-    is_complete = toml is None or _with_instances(plain(text), 1) == plain(text)
-    return from_toml(text, 1 if is_complete else floor().instances)
+    return from_toml(text, floor().instances if _depends_on_floor(plain(text)) else 1)
+
+
+def _depends_on_floor(text: str) -> bool:
+    if toml is None:
+        return False
+    return has_inline_slices(text) or _with_instances(text, 1) != text

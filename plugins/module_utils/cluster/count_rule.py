@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from difflib import get_close_matches
 
 from ..basics.findings import Finding
+from ..basics.limits import NAME_LENGTH
 from ..basics.names import base, is_artifact
 from .blueprints import Floor, Slice
 from .report import short, some
@@ -70,6 +71,8 @@ def read_rule(value: object) -> CountRule:
 
 
 def _check_name(name: str) -> None:
+    if len(f"{name}:1.0.0") > NAME_LENGTH.most:
+        raise ValueError(f"With a version, '{name[:40]}...' {NAME_LENGTH.exceeded}")
     lower = name.lower()
     if is_artifact(lower):
         raise ValueError(f"Name the slice without its version: {base(lower)}")
@@ -184,6 +187,27 @@ def unheld_subscribers(slices: Sequence[Slice], subscribers: Collection[str]) ->
         " the load falls. All messages to that slice are then lost, until a keeper or the playbook"
         " site repairs it. To prevent that, remove minAvailable from the blueprint."
     ]
+
+
+def scaled_counts(
+    running: Mapping[str, int], declared: Iterable[Slice], slices: Iterable[Slice]
+) -> dict[str, int]:
+    """Find the counts that new ``slices`` keep, because they were scaled beyond their blueprint.
+
+    ``declared``: the slices as they were deployed, in any version. ``maxInstances`` is the limit.
+    """
+    raised = {
+        base(entry.artifact): running[entry.artifact]
+        for entry in declared
+        if running.get(entry.artifact, 0) > entry.own_instances
+    }
+    kept = {}
+    for entry in slices:
+        count = raised.get(base(entry.artifact), 0)
+        count = min(count, entry.maximum or count)
+        if count > entry.instances:
+            kept[entry.artifact] = count
+    return kept
 
 
 def lowering_warnings(

@@ -48,17 +48,16 @@ class Library(NamedTuple):
         major, minor, patch, *qualifier = re.split("[.-]", self.version, maxsplit=3)
         return int(major), int(minor), int(patch), "".join(qualifier)
 
-    def works_with(self, loaded: Library, checks_infra: bool = False) -> bool:
+    def works_with(self, loaded: Library) -> bool:
         """Whether a slice gets what it wants on a node that has loaded that version.
 
         A slice with another version of a [shared] library gets its own copy, if that has a JAR.
-        ``checks_infra``: an [infra] library must match its pattern, as on 1.0.0-rc4.
         """
-        if self.is_infra and not checks_infra:
+        if self.is_infra:
             return loaded.rank >= self.rank
         same = SAME_PARTS.get(self.sign, 0)
         is_allowed = loaded.rank >= self.rank and loaded.rank[:same] == self.rank[:same]
-        return is_allowed or not (self.is_built_in or self.is_infra)
+        return is_allowed or not self.is_built_in
 
 
 def lowest(libraries: Iterable[Library]) -> dict[str, Library]:

@@ -14,7 +14,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ..basics.findings import ERROR, WARNING, Finding, about
+from ..basics.findings import Finding, about
 from ..basics.names import base
 from .libraries import Library, lowest
 
@@ -24,8 +24,6 @@ KINDS = (
     *(VALUES, "ContentStore", "PgNotificationSubscriber", "PgSqlConnector", "Publisher"),
     *("SqlConnector", "StreamAccess", "StreamPublisher", "StreamSubscriber", "Subscriber"),
 )
-# On 1.0.0-rc4 these need no section.
-OPTIONAL = (VALUES, "Publisher", "Subscriber", *(k for k in KINDS if k.startswith("Stream")))
 KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
 DEFAULT_PORT = 8070
 PORT = re.compile(r"[1-9][0-9]{0,4}")
@@ -82,6 +80,7 @@ class Manifest(NamedTuple):
     ``libraries``: that it needs, and does not contain. ``sections``: of its resources.toml.
     ``subscriptions``: to topics. ``consumers``: of streams.
     ``request_types``: how many different ones its methods take.
+    ``envelope``: the format of its build, as Envelope-Version names it.
     """
 
     artifact: str
@@ -96,6 +95,7 @@ class Manifest(NamedTuple):
     consumers: tuple[Handler, ...] = ()
     scheduled_tasks: tuple[Handler, ...] = ()
     request_types: int = 0
+    envelope: str = ""
 
     @property
     def methods(self) -> int:
@@ -201,63 +201,27 @@ def refusals_of(
     """
     found = [
         *_without_resources(manifests, members),
-        *_bound(manifests, others),
+        *bound_callers(manifests, others),
         *_closed(manifests, members, list(served)),
     ]
     return list(dict.fromkeys(found))
 
 
-def doubts_about(
-    manifests: Sequence[Manifest],
-    members: Sequence[MemberSettings],
-    migrated: Iterable[str],
-    others: Mapping[str, str],
-) -> Iterator[Finding]:
-    """As ``refusals_of``, for 1.0.0-rc4, which checks sections and topics before it unloads.
-
-    These are warnings, unless what runs would suffer: a caller loses its slice, or a migration
-    fails and keeps all instances from starting. ``migrated``: sections of databases.
-    """
-    yield from _bound(manifests, others)
-    known = [member for member in members if member.is_known]
-    needed = [("A migration", section, ERROR) for section in migrated]
-    for manifest in manifests:
-        named = {r.section for r in manifest.resources if r.section and r.kind not in OPTIONAL}
-        needed += [(manifest.artifact, name, WARNING) for name in sorted(named - manifest.sections)]
-    for subject, section, level in needed:
-        lacking = ", ".join(m.member for m in known if section not in m.sections)
-        if lacking:
-            text = "needs the section %s on %s. Add it to aether_config, and run full_restart."
-            yield about(subject, "no_section", text % (section, lacking), level=level)
-    routes = [r for m in manifests for r in m.routes if r.users in ("authenticated", "role")]
-    if routes and any(member.access == "open" for member in known):
-        text = (
-            "%s would refuse all users: the application's port knows none. Set aether_api_keys, do"
-            " not set aether_app_access: public, and run full_restart."
-        )
-        names = ", ".join(sorted("%s %s" % route[:2] for route in routes))
-        yield Finding("closed_route", text % names, OPEN_ROUTES, level=WARNING)
-
-
-def newer_libraries(
-    manifests: Sequence[Manifest], used: Iterable[Library], is_rc4: bool = False
-) -> list[Finding]:
+def newer_libraries(manifests: Sequence[Manifest], used: Iterable[Library]) -> list[Finding]:
     """Slices that need another version of a library than nodes load. ``used``: by what runs."""
-    restart, level = ("full_restart", WARNING) if is_rc4 else ("rolling_restart", ERROR)
     loaded = lowest([*used, *(library for m in manifests for library in m.libraries)])
     text = (
         "needs %s, and the nodes keep the version that they load first: %s. Build all slices"
         " with one version. To change it, run undeploy for each application that uses the library,"
-        " then %s, and then deploy."
+        " then rolling_restart, and then deploy."
     )
     found = []
     for manifest in manifests:
-        newer = [one for one in manifest.libraries if not one.works_with(loaded[one.name], is_rc4)]
+        newer = [one for one in manifest.libraries if not one.works_with(loaded[one.name])]
         names = ", ".join(sorted(one.artifact for one in newer))
         versions = ", ".join(sorted({loaded[one.name].version for one in newer}))
         if newer:
-            problem = text % (names, versions, restart)
-            found.append(about(manifest.artifact, "newer_library", problem, level=level))
+            found.append(about(manifest.artifact, "newer_library", text % (names, versions)))
     return found
 
 
@@ -319,7 +283,7 @@ def _without_resources(
             yield about(manifest.artifact, "values", text)
 
 
-def _bound(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator[Finding]:
+def bound_callers(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator[Finding]:
     """Slices that call another version than the blueprint has."""
     versions = {base(m.artifact): m.artifact for m in manifests}
     callers = {artifact: "the blueprint " + name for artifact, name in others.items()}

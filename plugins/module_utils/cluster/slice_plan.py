@@ -88,7 +88,6 @@ class SlicePlan:
     has_calls: bool = False  # whether a slice that starts calls another one
 
     refusals: Sequence[Finding] = ()
-    objections: Sequence[Finding] = ()  # of the cluster; they may end when it has the JARs
     remarks: Sequence[str] = ()
 
     @property
@@ -282,7 +281,8 @@ def _difference(seen: Layout, own: Document, entry: Slice) -> str:
         return "stays after the cluster's rollback"
     # A slice that the product has given up starts only with its blueprint, applied again.
     is_given_up = not seen.hosts[entry.artifact]
-    if now != entry or own.slices.get(entry.artifact) != now.instances or is_given_up:
+    in_text = entry.own_instances if entry.is_scaled else entry.instances
+    if now != entry or own.slices.get(entry.artifact) != in_text or is_given_up:
         return f"{entry.instances}, with the minimum {entry.minimum} of the blueprint"
     return ""
 

@@ -235,9 +235,6 @@ class SliceRules(Protocol):
     def role_for(self, plan: SlicePlan) -> str:
         """Name the role that an API key needs for this change, and for its rollback."""
 
-    def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
-        """Keep those of the cluster's objections that no copied JAR can end."""
-
     def member_settings(self) -> tuple[list[MemberSettings], dict[str, Trouble]]:
         """Read the settings of the reliable members, and why some do not tell them."""
 

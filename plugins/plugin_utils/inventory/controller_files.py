@@ -12,12 +12,11 @@ from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from ...module_utils.basics.errors import AetherError, with_code
-from ...module_utils.cluster.blueprints import Floor
+from ...module_utils.basics.errors import with_code
 from ...module_utils.host.system.writable import why_no_file
-from ...module_utils.operations.applications.build import read_build
 from ..ansible_compat.variables import raw_variables
 from ..run_state import HostResults
+from .build_check import wrong_build
 from .cluster import Inventory
 from .play_variables import plays_for
 from .variables import HostVariables
@@ -35,6 +34,8 @@ def wrong_files(
     """
     here = inventory.here
     own = raw_variables(inventory.hostvars, here.host)
+    if HostResults(here).is_deployment:  # also in a playbook of the user
+        plays = [*plays, "deploy"]
     yield from missing_task_files(inventory)
     for name in ("aether_blueprint", *WRITTEN):
         is_used = {*plays_for(name)} & {*plays} if plays else given(name) or name not in own
@@ -53,17 +54,6 @@ def wrong_files(
         elif path and why_not_written(path):
             text = "No changes were made. %s is %s, and the controller cannot write that file: %s"
             yield with_code(text % (name, path, why_not_written(path)), "bad_input")
-
-
-def wrong_build(source: Path, here: HostVariables) -> Iterator[str]:
-    """Refuse a blueprint or a JAR that no cluster could run, before the hosts are locked."""
-    if here.get("aether_release_file"):  # the playbook has to write the refusal there
-        return
-    folders = [Path(os.path.expanduser(folder)) for folder in here.get("aether_jars") or ()]
-    try:
-        read_build(source, folders or [source.parent], Floor)
-    except AetherError as error:
-        yield with_code(str(error), error.kind)
 
 
 def missing_task_files(inventory: Inventory) -> Iterator[str]:

@@ -16,7 +16,7 @@ from collections import UserDict
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from functools import cache, wraps
-from ipaddress import ip_network
+from ipaddress import ip_interface
 from itertools import product
 from typing import Any, Callable
 
@@ -259,7 +259,7 @@ def _checked_networks(entries: list[str]) -> list[str]:
     networks = []
     for entry in map(str, entries):
         try:
-            network = ip_network(entry.strip())
+            interface = ip_interface(entry.strip())
             if "%" in entry:  # nftables knows no zones
                 raise ValueError(entry)
         except ValueError:
@@ -267,6 +267,12 @@ def _checked_networks(entries: list[str]) -> list[str]:
                 f"Use addresses such as 192.0.2.7, or networks such as 192.0.2.0/24: '{entry}' is"
                 " neither"
             ) from None
+        network = interface.network
+        if interface.ip != network.network_address:
+            raise ValueError(
+                f"Use {interface.ip} for one host, or {network} for its network: '{entry}' has bits"
+                " of a host behind its prefix"
+            )
         networks.append(str(network.network_address if network.num_addresses == 1 else network))
     return networks
 

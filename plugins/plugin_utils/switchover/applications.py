@@ -15,11 +15,18 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
+from ...module_utils.api.management.api import Api
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.names import base
 from ...module_utils.basics.release import ALPHA, RC4
-from ...module_utils.cluster.blueprints import Slice
-from ...module_utils.cluster.count_rule import CountRule, RuledCounts, counts_for, lowering_warnings
+from ...module_utils.cluster.blueprints import Slice, with_scaled_counts
+from ...module_utils.cluster.count_rule import (
+    CountRule,
+    RuledCounts,
+    counts_for,
+    lowering_warnings,
+    scaled_counts,
+)
 from ...module_utils.cluster.needs import Manifest, hanging_tasks
 from ...module_utils.cluster.new_version import NewVersion
 from ...module_utils.cluster.open_routes import opened_by_start
@@ -29,6 +36,7 @@ from ...module_utils.generations.session import Session
 from ...module_utils.host.jars.archive import UnfitJar
 from ...module_utils.host.jars.slice_jar import read_slice
 from ...module_utils.operations.applications.build import Build, read_build
+from ...module_utils.operations.applications.predictions import on_the_source
 from ...module_utils.saving.blueprint_files import as_written, with_held_up_to
 from ...module_utils.saving.saved import Saved
 from ...module_utils.saving.state import with_counts_up_to
@@ -57,6 +65,13 @@ class Applications:
             yield from hanging_tasks(slices, proven)
             routes = [route for manifest in slices for route in manifest.routes]
             yield from opened_by_start(routes, self.public_nodes)
+        elif self.target_generation:
+            api = _api(self.target_generation)
+            names = self.saved.state.names()
+            restored = [m for artifact, m in self._on_source.items() if artifact in names]
+            yield from on_the_source(api.unloadable(restored))
+            yield from api.unloadable(self._built.values())
+            yield from api.conflicts(self._version.new, {**self._on_source, **self._built})
 
     def differences(self) -> Iterator[str]:
         if self.blueprint and self._build is None:
@@ -66,7 +81,7 @@ class Applications:
     def ruled_counts(self, rule: CountRule, members: int) -> RuledCounts:
         """Compute the counts that the target's inventory gives the slices that it will run."""
         by_name = {base(entry.artifact): entry for entry in (*self._copied(), *self._new_slices)}
-        floor = Session.with_api(api_of(self.target_generation or ALPHA)).api.FLOOR
+        floor = _api(self.target_generation or ALPHA).FLOOR
         return counts_for(rule, list(by_name.values()), members, floor)
 
     def count_remarks(self, ruled: RuledCounts, members: int, group: str) -> Iterator[str]:
@@ -82,7 +97,11 @@ class Applications:
                 yield f"{short(artifact)} gets {count} instances on {group}, not {previous}."
         yield from ruled.notes
         yield from (f"Warning: {sentence}" for sentence in ruled.warnings)
-        yield from lowering_warnings(running, self._new_slices, ruled.counts)
+        new = self._new_slices
+        if self._build and self.target_generation == RC4:
+            scaled = scaled_counts(copied, self._copied(), new)
+            new = with_scaled_counts(self._build.blueprint, scaled).slices
+        yield from lowering_warnings(running, new, ruled.counts)
 
     def _copied(self) -> Iterator[Slice]:
         """List the slices of the source. Those that a blueprint lists come last."""
@@ -106,12 +125,12 @@ class Applications:
             return None
         folders = [Path(folder).expanduser() for folder in self.jar_folders] or [path.parent]
         # Of the two generations, rc4 takes more blueprints that name no instances.
-        api = Session.with_api(api_of(self.target_generation or RC4)).api
+        api = _api(self.target_generation or RC4)
         return read_build(path, folders, lambda: api.FLOOR)
 
     @cached_property
     def _built(self) -> dict[str, Manifest]:
-        return _manifests(self._build.files if self._build else {})
+        return self._build.manifests if self._build else {}
 
     @cached_property
     def _on_source(self) -> dict[str, Manifest]:
@@ -127,6 +146,10 @@ class Applications:
         previous = [artifact for kept in versions for artifact in kept.own if counts.get(artifact)]
         new = [entry.artifact for entry in blueprint.slices]
         return NewVersion(previous, new, {**self._on_source, **self._built})
+
+
+def _api(generation: str) -> Api:
+    return Session.with_api(api_of(generation)).api
 
 
 def _manifests(jars: Mapping[str, Path]) -> dict[str, Manifest]:

@@ -9,16 +9,20 @@ from __future__ import annotations
 import zipfile
 
 HEAD = (
-    "Manifest-Version: 1.0\r\nEnvelope-Version: 8\r\nSlice-Artifact: %s\r\nSlice-Class: %s\r\n\r\n"
+    "Manifest-Version: 1.0\r\nEnvelope-Version: dev\r\n"
+    "Slice-Artifact: %s\r\nSlice-Class: %s\r\n\r\n"
 )
 FACTORY = "org.example.CartFactory"
 SHARED = "[shared]\norg.pragmatica-lite:core:^1.0.0-rc1\n"
 
 
-def slice_jar(path, artifact, resources=(), routes=(), calls=(), libraries=SHARED, more=()):
+def slice_jar(
+    path, artifact, resources=(), routes=(), calls=(), libraries=SHARED, more=(), envelope="dev"
+):
     """``resources``: (kind, section). ``routes``: (method, path, security).
 
-    ``more``: lines of the manifest.
+    ``more``: lines of the manifest. ``envelope``: the April builds write 7 or 8, and 1.0.0-rc4
+    writes 1000. The default is not tied to a release.
     """
     lines = ["#Slice manifest", "slice.factory=" + FACTORY, *more]
     for number, (kind, section) in enumerate(resources):
@@ -32,7 +36,8 @@ def slice_jar(path, artifact, resources=(), routes=(), calls=(), libraries=SHARE
         lines += ["route.%d.%s=%s" % (number, name, v) for name, v in zip(names, values)]
     path.parent.mkdir(parents=True, exist_ok=True)
     with zipfile.ZipFile(path, "w") as jar:
-        jar.writestr("META-INF/MANIFEST.MF", HEAD % (artifact, FACTORY))
+        head = HEAD.replace("dev", envelope) % (artifact, FACTORY)
+        jar.writestr("META-INF/MANIFEST.MF", head)
         jar.writestr("META-INF/slice/Cart.manifest", "\n".join(lines) + "\n")
         jar.writestr("META-INF/dependencies/" + FACTORY, "\n".join([libraries, "[slices]", *calls]))
     return path

@@ -115,8 +115,10 @@ def test_a_build_past_a_limit_is_refused_before_the_lock_is_taken(tmp_path, name
     assert limit.exceeded in refusal
     assert refusal.endswith("[bad_input]")
 
-    given["aether_release_file"] = str(tmp_path / "release.json")  # deploy writes the refusal there
-    assert list(wrong_files(inventory_of(given), ["deploy"], {}.get)) == []
+    outcome = tmp_path / "release.json"
+    given["aether_release_file"] = str(outcome)
+    assert list(wrong_files(inventory_of(given), ["deploy"], {}.get)) == [refusal]
+    assert '"kind": "bad_input"' in outcome.read_text()
 
 
 def test_a_configuration_past_a_limit_is_refused_before_the_lock_is_taken():

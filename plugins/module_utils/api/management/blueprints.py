@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from ...basics.errors import Data
+from ...basics.findings import Finding
 from ...basics.names import base
 from ...cluster.blueprints import Document, Floor
+from ...cluster.needs import Manifest
 from ..client import Answer, Client, Endpoint, Write, refusal
 from ..reading import (
     COUNT,
@@ -35,6 +37,20 @@ class Blueprints:
     SCALE: str
     DEPLOYMENTS: str
     FLOOR = Floor()
+    OUTAGE_SECONDS = 0  # for which a replaced slice fails its requests; 0 without a measurement
+
+    def unloadable(self, manifests: Iterable[Manifest]) -> list[Finding]:
+        """Refuse slices whose format this release cannot load."""
+        return []
+
+    def conflicts(
+        self,
+        slices: Collection[str],
+        manifests: Mapping[str, Manifest],
+        others: Iterable[Manifest] = (),
+    ) -> list[Finding]:
+        """Refuse slices of a blueprint that do not fit together, or not to those of ``others``."""
+        return []
 
     def scale(self, artifact: str, instances: int) -> Write:
         return "POST", self.SCALE, {"artifact": artifact, "instances": instances}

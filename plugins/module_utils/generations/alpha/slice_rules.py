@@ -59,9 +59,6 @@ class SliceRules:
         changes_only_numbers = plan.step == "apply" and plan.counts.keys() == running.keys()
         return "OPERATOR" if plan.step == "scale" or changes_only_numbers else "ADMIN"
 
-    def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
-        return objections
-
     def member_settings(self) -> tuple[list[MemberSettings], dict[str, Trouble]]:
         session = self.session
         if not session.dialect.SHOWS_STATE:

@@ -9,18 +9,21 @@ docs/product-rc4.md 9 and 10 have the facts.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.api import Api
 from ...api.reading import ARTIFACT, Fields, below, known, read
+from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.times import utc
 from ...cluster.blueprints import Document, Floor
 from ...cluster.failures import DELETED, FAILED, Event, short_reason
+from ...cluster.needs import Manifest
 from ...cluster.succession import as_running, superseded
 from ...saving.blueprint_files import noted_ids
+from . import predictions
 
 ANY_NODE, ANY_SLICE = "a-member", "a slice"
 GIVEN_UP = ("FAILED", "ROLLED_BACK")
@@ -32,6 +35,18 @@ class Applications(Api):
     FLOOR = Floor(instances=3, minimum=2, holds_counts=False, counts_drift=True)
     HAS_NODE_OVERRIDES = False
     HAS_ONE_LOG = HOLDS_SLICES = True
+    OUTAGE_SECONDS = 0  # measured on real nodes; the plan of deploy states it unless it is 0
+
+    def unloadable(self, manifests: Iterable[Manifest]) -> list[Finding]:
+        return list(predictions.unloadable(manifests))
+
+    def conflicts(
+        self,
+        slices: Collection[str],
+        manifests: Mapping[str, Manifest],
+        others: Iterable[Manifest] = (),
+    ) -> list[Finding]:
+        return list(predictions.conflicts(slices, manifests, others))
 
     def needs_disks(self, places: list[str]) -> bool:
         """The API does not show aether.toml."""

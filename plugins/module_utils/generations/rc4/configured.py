@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
-from ...basics.text_files import toml
+from ...basics.text_files import parse_toml, toml
 from ...cluster.needs import MemberSettings, settings_in
 from ...host.config.configuration import values
 from ...operations.session import Session
@@ -52,6 +52,6 @@ def _files(session: Session, members: Sequence[str]) -> dict[str, Values]:
     asked = [member for member in members if member in session.disks.folders]
     texts, found = session.disks.ask(asked, "configuration").values, dict[str, Values]()
     for member in filter(texts.get, asked):
-        with suppress(toml.TOMLDecodeError, RecursionError):
-            found[member] = {name: str(value) for name, value in values(toml.loads(texts[member]))}
+        with suppress(ValueError):
+            found[member] = {name: str(value) for name, value in values(parse_toml(texts[member]))}
     return found

@@ -14,12 +14,12 @@ from ...cluster.blueprints import Blueprint, Document
 from ...cluster.delivery import Sections
 from ...cluster.libraries import Library
 from ...cluster.model import Trouble
-from ...cluster.needs import Manifest, MemberSettings, Needs, doubts_about, newer_libraries
+from ...cluster.needs import Manifest, MemberSettings, Needs, bound_callers
 from ...cluster.new_version import lost_messages
 from ...cluster.slice_plan import SlicePlan
 from ...operations.generation import JarStore
 from ...operations.session import Session
-from . import configured
+from . import configured, predictions
 
 
 class SliceRules:
@@ -49,10 +49,6 @@ class SliceRules:
     def role_for(self, plan: SlicePlan) -> str:
         return "OPERATOR" if plan.step == "scale" and not plan.new_minimum else "ADMIN"
 
-    def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
-        """A blueprint may be invalid until the members have its JARs."""
-        return []
-
     def member_settings(self) -> tuple[list[MemberSettings], dict[str, Trouble]]:
         return configured.member_settings(self.session), {}
 
@@ -60,13 +56,20 @@ class SliceRules:
         return configured.repositories(self.session, members)
 
     def unmet_needs(self, needs: Needs, jars: JarStore) -> list[Finding]:
-        return list(doubts_about(needs.manifests, needs.members, needs.migrated, needs.called))
+        """A slice that runs has its sections, also those that only the environment gives."""
+        seen = self.session.last.layout
+        starting = [manifest for manifest in needs.manifests if not seen.active(manifest.artifact)]
+        return [
+            *bound_callers(needs.manifests, needs.called),
+            *predictions.missing_sections(starting, needs.migrated, needs.members),
+            *predictions.closed_routes(needs.manifests, needs.members),
+        ]
 
     def newer_libraries(self, new: Sequence[Manifest], used: Iterable[Library]) -> list[Finding]:
-        return newer_libraries(new, used, is_rc4=True)
+        return list(predictions.library_conflicts(new, used))
 
     def unfit_slices(self, new: Iterable[Manifest], active: Iterable[Manifest]) -> list[Finding]:
-        return []
+        return self.session.dialect.unloadable(new)
 
     def lost_messages(self, replaced: Sections) -> list[str]:
         return list(lost_messages(replaced, has_durable_topics=True))

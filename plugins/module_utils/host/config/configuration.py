@@ -19,6 +19,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from ...basics.limits import CONFIG_SIZE, SETTINGS
+from .section_names import misspelt_sections
 from .sections import Database
 
 Tree = Mapping[str, Any]
@@ -151,7 +152,7 @@ def configure(  # pylint: disable=dangerous-default-value
     """
     given = dict(values(wanted))
     settings = {}
-    remarks = []
+    remarks = misspelt_sections(given) if is_rc4 else []
     for name, value in given.items():
         error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
         if error:

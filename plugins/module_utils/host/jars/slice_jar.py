@@ -22,6 +22,7 @@ from .archive import DEPENDENCIES, HEAD, RESOURCES, Jar, UnfitJar, opened
 
 BLUEPRINT = "META-INF/blueprint.toml"
 SLICE = re.compile(r"META-INF/slice/[^/]+\.manifest")
+ENVELOPE = re.compile(r"(?mi)^Envelope-Version: (.*)$")
 # The method by which the factory of a slice reads a value that is not optional.
 REQUIRED = re.compile(rb"\x01\x00[\x00-\x20]require(String|Int|Long|Double|Boolean|StringList)")
 # Resources that only the code of the factory names, from the library resource-interceptors.
@@ -70,7 +71,9 @@ class BlueprintJar(NamedTuple):
 def read_slice(jar: Jar) -> Manifest:
     """Raises UnfitJar."""
     with opened(jar) as archive:
-        about = dict(re.findall(r"(?m)^(Slice-\w+): (\S+)$", archive.text(HEAD)))
+        head = archive.text(HEAD)
+        about = dict(re.findall(r"(?m)^(Slice-\w+): (\S+)$", head))
+        envelope = ENVELOPE.search(head)
         if "Slice-Artifact" not in about:
             raise NoSlice(jar, "is no slice: its manifest has no Slice-Artifact")
         factory = about.get("Slice-Class", "")
@@ -101,6 +104,7 @@ def read_slice(jar: Jar) -> Manifest:
             consumers=_handlers(text, "stream.subscription", "stream"),
             scheduled_tasks=_handlers(text, "scheduled.task", "scheduled"),
             request_types=sum(len(line.split(",")) for line in REQUEST_TYPES.findall(text)),
+            envelope=envelope[1].strip() if envelope else "",
         )
 
 

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from pathlib import Path
 
 from ...basics.errors import Data, Options
@@ -14,6 +13,7 @@ from ...basics.findings import Finding
 from ...basics.names import as_node_writes
 from ...basics.options import options, required
 from ...cluster.blueprints import coordinate_findings
+from ...cluster.needs import Manifest
 from ...cluster.open_routes import opened_by_slices
 from ...cluster.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar, verify
@@ -53,14 +53,15 @@ def run(params: Options, session: Session) -> Data:
         diff = {"before": {name: before}, "after": {name: after}}
         return common_result(session, look, msg=text, artifact=about, diff=diff, not_on_disks=late)
 
-    if known == {sha1}:
+    manifests = _slices_in(Path(params["src"]))
+    unloadable = session.dialect.unloadable(manifests)
+    if known == {sha1} and not unloadable:
         return result("%s is in the repository already, with the same content." % name, sha1)
     found = [finding for finding in refusals if finding.code != "jar_disk"]
-    found += unlisted_members(session)
-    if name in look.layout.targets:  # its next instance loads this JAR
-        with suppress(UnfitJar):
-            routes = to_protect(session, read_slice(Path(params["src"])).routes)
-            found += opened_by_slices(routes, public_members(session))
+    found += [*unloadable, *unlisted_members(session)]
+    if manifests and name in look.layout.targets:  # its next instance loads this JAR
+        routes = to_protect(session, manifests[0].routes)
+        found += opened_by_slices(routes, public_members(session))
     if jars.is_uploaded:
         found += unsafe_to_write(look, params["allow_starting"])
         found += key_refusals("OPERATOR", session)
@@ -76,6 +77,14 @@ def run(params: Options, session: Session) -> Data:
         jars.store_all({name: Path(params["src"])})
     verb = "would be put into the repository" if session.check_mode else "is in the repository now"
     return result("%s %s (%d bytes)." % (name, verb, size), sha1)
+
+
+def _slices_in(jar: Path) -> list[Manifest]:
+    """Return the manifest of a slice, and none for a library."""
+    try:
+        return [read_slice(jar)]
+    except UnfitJar:
+        return []
 
 
 def _inspect_jar(params: Options) -> tuple[str, int]:

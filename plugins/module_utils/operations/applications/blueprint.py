@@ -37,7 +37,6 @@ from .planning import (
     plan_deletion,
     plan_scaling,
     validate,
-    validate_with_jars,
 )
 from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
 from .released import Record, read_documents
@@ -139,7 +138,7 @@ def change_slices(
         if plan.refusals:
             raise refused(plan.refusals)
         if plan.applies:
-            plan = copy_jars(session, plan)
+            plan = provide_jars(session, plan)
         rollout = session.slices.rollout(plan)
         if plan.step == "delete" and (interrupted := Record.read(session, plan.id).former):
             rollout.stop_stand_in(interrupted.blueprint)
@@ -222,11 +221,6 @@ def with_predictions(session: Session, plan: SlicePlan, allowed: list[str]) -> S
         for line in [*remarks, *warnings]:
             session.say(line)
     return replace(plan, refusals=tuple(refusals), remarks=(*plan.remarks, *remarks, *warnings))
-
-
-def copy_jars(session: Session, plan: SlicePlan) -> SlicePlan:
-    plan = provide_jars(session, plan)
-    return replace(plan, remarks=(*plan.remarks, *validate_with_jars(session, plan)))
 
 
 def verdict(params: Options, session: Session, plan: SlicePlan, given: Blueprint | None) -> str:

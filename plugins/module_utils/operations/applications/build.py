@@ -13,6 +13,7 @@ from pathlib import Path
 from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, Floor, read_for
 from ...cluster.migration_files import misnamed
+from ...cluster.needs import Manifest
 from ...host.jars.archive import UnfitJar, verify
 from ...host.jars.search import JarSearch
 from ...host.jars.slice_jar import BlueprintJar, read_blueprint
@@ -24,6 +25,7 @@ class Build:
     blueprint: Blueprint
     jar: BlueprintJar | None  # if the blueprint came in one
     files: dict[str, Path]  # by artifact, also of the slices that are only called
+    manifests: dict[str, Manifest]  # of these files
     remarks: list[str]
     search: JarSearch
 
@@ -44,20 +46,23 @@ def _read(source: Path, search: JarSearch, floor: Callable[[], Floor]) -> Build:
     blueprint, mistakes, remarks = read_for(text, floor)
     if blueprint is None:
         raise bad_input(mistakes)
-    files = find_jars([entry.artifact for entry in blueprint.slices], search)
+    found = find_jars([entry.artifact for entry in blueprint.slices], search)
+    files = {artifact: path for artifact, (path, _manifest) in found.items()}
+    manifests = {artifact: manifest for artifact, (_path, manifest) in found.items()}
     for path in files.values():
         verify(path)
-    return Build(blueprint, jar, files, [*remarks, *search.remarks.values()], search)
+    return Build(blueprint, jar, files, manifests, [*remarks, *search.remarks.values()], search)
 
 
-def find_jars(slices: Iterable[str], search: JarSearch) -> dict[str, Path]:
+def find_jars(slices: Iterable[str], search: JarSearch) -> dict[str, tuple[Path, Manifest]]:
     """Find the JARs of these slices, and of those that they call. Raises UnfitJar."""
     files = {}
     asked: set[str] = set()
     waiting = list(slices)
     for artifact in waiting:  # grows by what each slice calls
         if artifact not in asked and (found := search.find_slice(artifact)):
-            files[artifact], manifest = found
+            files[artifact] = found
+            _path, manifest = found
             waiting += manifest.calls
         asked.add(artifact)
     return files

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from ...basics.errors import Data, Options
 from ...basics.option_names import named
-from ...cluster.blueprints import Blueprint, Slice, made_of, with_counts
+from ...cluster.blueprints import Blueprint, Slice, made_of, with_counts, with_scaled_counts
 from ...cluster.count_holds import with_holds
 from ...cluster.count_rule import (
     VARIABLE,
@@ -20,9 +20,11 @@ from ...cluster.count_rule import (
     counts_for,
     lowering_warnings,
     read_rule,
+    scaled_counts,
 )
 from ...cluster.extra_instances import wanted_counts
 from ...cluster.look import Look
+from ...cluster.report import short
 from ...cluster.slice_plan import Policy
 from ..session import Session
 from ..via_leader import bad_input, refused
@@ -100,10 +102,15 @@ def plan_given_counts(session: Session, counts: Mapping[str, int]) -> CountPlan:
 
 
 def with_ruled_counts(
-    session: Session, rule: CountRule, blueprint: Blueprint, policy: Policy
+    session: Session,
+    rule: CountRule,
+    blueprint: Blueprint,
+    policy: Policy,
+    keeps_scaled: bool = False,
 ) -> tuple[Blueprint, Policy, list[str]]:
     """Give a blueprint the rule's counts, and make each count its minimum where that is needed.
 
+    ``keeps_scaled``: a slice that was scaled up keeps its count, unless the rule gives it one.
     Returns it with the policy for it, and remarks. Raises AetherError: ``refused``, ``bad_input``.
     """
     look = session.last
@@ -115,13 +122,19 @@ def with_ruled_counts(
     if all(entry.instances <= room for entry in blueprint.slices):
         # With 100%, one member that is down would refuse every deployment.
         policy = replace(policy, allowed=policy.allowed | {"unplaceable"})
+    unruled = [entry for entry in blueprint.slices if entry.artifact not in ruled.counts]
+    kept = {}
+    if keeps_scaled and running and not session.dialect.FLOOR.holds_counts:
+        kept = scaled_counts(running, declared_slices(session).values(), unruled)
     remarks = [
         *ruled.notes,
         *(f"Warning: {sentence}" for sentence in ruled.warnings),
-        *lowering_warnings(running, blueprint.slices, ruled.counts),
+        *(f"{short(a)} was scaled, and keeps {count} instances." for a, count in kept.items()),
+        *lowering_warnings(running, with_scaled_counts(blueprint, kept).slices, ruled.counts),
     ]
     if not session.dialect.FLOOR.holds_counts:
-        return with_holds(_rewritten(blueprint, ruled.counts, {}), ruled.counts), policy, remarks
+        held = with_holds(_rewritten(blueprint, ruled.counts, {}), ruled.counts)
+        return with_scaled_counts(held, kept), policy, remarks
     unheld = [s for s in blueprint.slices if s.default_minimum and s.minimum < s.instances]
     counts = {**{entry.artifact: entry.instances for entry in unheld}, **ruled.counts}
     # Only the file tells these minimums from the user's.

@@ -11,7 +11,7 @@ after the change.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.option_names import named
@@ -28,7 +28,6 @@ from .count_plan import RULE_SPEC
 from .deployment import Deployment, plan_deployment
 from .jars import Jars
 from .migrate import migrate_databases
-from .planning import validate_with_jars
 from .predictions import ALLOW_SPEC
 from .released import Former, Record, former_blueprint, rolled_back
 from .results import deployment_result
@@ -57,8 +56,6 @@ def run(params: Options, session: Session) -> Data:
     if session.check_mode:
         session.progress = None  # its lines would announce writes that are only listed
         params = {**params, "check_path": None}
-        warnings = (*deployment.warnings, *validate_with_jars(session, deployment.plan))
-        deployment = replace(deployment, warnings=warnings)
     rollout = session.slices.rollout(deployment.plan)
     with Check(session, deployment.applications, params) as check:
 
@@ -122,7 +119,6 @@ class Deployer:
         jars.store_all(copies)
         needed = jars.needed(entry.artifact for entry in self.deployment.blueprint.slices)
         jars.complete(needed.difference(copies))
-        validate_with_jars(self.session, self.deployment.plan)
 
     def confirm(self, record: Record, former: Former) -> str:
         """Wait for instances that are on their way, and end what an interrupted run has left."""

@@ -84,7 +84,9 @@ def _plan(params: Options, session: Session) -> Deployment:
     look = first_look(session)
     documents = read_documents(session)
     running, blueprint = as_successor(session, build.blueprint, documents)
-    blueprint, policy, of_counts = with_ruled_counts(session, rule, blueprint, _policy_of(params))
+    blueprint, policy, of_counts = with_ruled_counts(
+        session, rule, blueprint, _policy_of(params), keeps_scaled=True
+    )
     leftovers = session.slice_rules.leftovers(documents, blueprint)
     plan = _plan_slices(session, blueprint, policy, documents, leftovers)
     jars = Jars(session, look)
@@ -218,12 +220,15 @@ def _unfinished_migrations(
 
 def _outage(session: Session, plan: SlicePlan, params: Options) -> list[str]:
     """Announce that slices are replaced, if nothing serves in their place meanwhile."""
-    replaced = [artifact for artifact in plan.gone if artifact in plan.running]
+    replaced = [artifact for artifact in plan.leaving if artifact in plan.running]
     unserved = session.slice_rules.unserved(replaced, params["stand_in"])
     if not (unserved and params["has_clients"]):
         return []
     names = some([short(artifact) for artifact in unserved])
+    outage = f"There is an outage: requests to {names} fail until the new version has started."
+    if seconds := session.dialect.OUTAGE_SECONDS:
+        outage += f" For a small slice, about {seconds} s were measured."
     return [
-        f"There is an outage: requests to {names} fail until the new version has started.",
+        outage,
         "The playbook switchover deploys without one, on a second cluster.",
     ]

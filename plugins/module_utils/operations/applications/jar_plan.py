@@ -65,7 +65,7 @@ def _plan_slices(jars: Jars, build: Build, running: Collection[str]) -> Iterator
             path = build.files.get(artifact)
             try:
                 if jar := path or jars.read(artifact):
-                    manifest = read_slice(jar)
+                    manifest = build.manifests.get(artifact) or read_slice(jar)
                     called.update(manifest.calls)
                     yield JarPlan(manifests=[manifest])
                 elif artifact not in running:

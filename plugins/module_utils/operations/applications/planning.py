@@ -34,7 +34,6 @@ from ...cluster.succession import running_version, with_id
 from ..session import Session
 from ..step_log import StepLog
 from ..via_leader import ask, key_refusals, nobody_answers
-from .messages import refused
 from .released import Record, noted_file, read_documents, read_held_slices
 
 
@@ -141,17 +140,6 @@ def validate(session: Session, blueprint: Blueprint) -> tuple[list[Finding], lis
     return findings, warnings
 
 
-def validate_with_jars(session: Session, plan: SlicePlan) -> list[str]:
-    """Ask again when the JARs are copied. Raises AetherError; check mode only returns warnings."""
-    if session.check_mode:
-        return [f"Warning: {f.sentence} (this check has copied no JARs)" for f in plan.objections]
-    if plan.objections and plan.blueprint:
-        errors, _warnings = validate(session, plan.blueprint)
-        if errors:
-            raise refused(errors)
-    return []
-
-
 def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint) -> bool:
     """A blueprint whose slices stay the same may differ in the rest of its file."""
     if plan.current is None:
@@ -191,13 +179,8 @@ def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:
 def _validated(session: Session, plan: SlicePlan, blueprint: Blueprint) -> SlicePlan:
     errors, warnings = validate(session, blueprint)
     too_few = _below_floor(session, blueprint.slices) if errors else []
-    refusals = too_few or session.slice_rules.final_objections(errors)
-    return replace(
-        plan,
-        refusals=(*plan.refusals, *refusals),
-        objections=() if refusals else tuple(errors),
-        remarks=(*plan.remarks, *warnings),
-    )
+    refusals = (*plan.refusals, *(too_few or errors))
+    return replace(plan, refusals=refusals, remarks=(*plan.remarks, *warnings))
 
 
 def _below_floor(session: Session, slices: Sequence[Slice]) -> list[Finding]:

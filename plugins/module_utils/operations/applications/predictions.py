@@ -67,6 +67,12 @@ def _can_be_allowed(finding: Finding) -> bool:
     return finding.code in PREDICTIONS or finding.option == CONSENT
 
 
+def on_the_source(unloadable: Iterable[Finding]) -> list[Finding]:
+    """Say what to do about running slices that the next cluster could not load."""
+    remedy = "Run undeploy for its application first, and deploy the new build afterwards."
+    return [replace(finding, remedy=remedy) for finding in unloadable]
+
+
 def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
     """Read these slices, and those that they call, as far as the cluster has their JARs."""
     manifests: dict[str, Manifest] = {}
@@ -91,6 +97,17 @@ def _opened_routes(plan: SlicePlan, jars: Jars, new: Mapping[str, Manifest]) -> 
     return opened_by_slices(routes, public_members(jars.session), unread)
 
 
+def _with_similar_routes(plan: SlicePlan, jars: Jars, new: Iterable[Manifest]) -> list[Manifest]:
+    """Read the slices of other applications that serve a route with the prefix of a new one."""
+    others = {a for d in plan.documents if base(d.id) != base(plan.id) for a in d.slices}
+    prefixes = tuple(f"{route.method} {route.prefix}" for one in new for route in one.routes)
+    if not (plan.applies and others and prefixes):
+        return []
+    served = read_routes(jars.session).routes
+    similar = [a for a in others if any(name.startswith(prefixes) for name in served.get(a, ()))]
+    return list(read_manifests(jars, similar).values())
+
+
 def predict(
     plan: SlicePlan, jars: Jars, new: Mapping[str, Manifest], has_clients: bool = True
 ) -> tuple[list[Finding], list[str]]:
@@ -112,6 +129,9 @@ def predict(
         served = read_routes(jars.session).routes
         staying = {artifact: served[artifact] for artifact in served.keys() - set(plan.gone)}
         remarks += taken_routes(new.values(), staying, plan.documents)
+    if not rules.can_share_routes():
+        others = _with_similar_routes(plan, jars, new.values())
+        findings += jars.session.dialect.conflicts(sorted(version.new), manifests, others)
     if has_clients:
         names = set(map(base, version.new))
         replaced = [m for m in active if m.artifact in plan.leaving]

@@ -57,9 +57,7 @@ def deployment_result(
 ) -> Data:
     """``requests``: how the application answered, if it was asked."""
     remarks = [*deployment.warnings, *outcome.remarks]
-    is_announced = session.progress is not None  # then the warnings were printed at the beginning
-    unsaid = outcome.remarks if is_announced else remarks
-    lines = [head, *_report(session, deployment, outcome, requests), *dict.fromkeys(unsaid)]
+    lines = [head, *_report(session, deployment, outcome, requests), *dict.fromkeys(remarks)]
     result = _result(session, outcome, remarks, "\n".join(lines).strip(), is_predicted=True)
     release = {
         "version": deployment.name,

@@ -30,7 +30,7 @@ from ..session import Session
 from .executor import Executor
 from .jars import provide_jars
 from .messages import continued, refused
-from .planning import plan_blueprint, plan_deletion, plan_scaling, validate_with_jars
+from .planning import plan_blueprint, plan_deletion, plan_scaling
 from .released import read_documents
 
 
@@ -52,7 +52,6 @@ class PlainSlices:
         plan = plan_blueprint(session, blueprint, policy, read_documents(session))
         if plan.applies and not (plan.refusals or session.check_mode):
             plan = provide_jars(session, plan)
-            validate_with_jars(session, plan)
         outcome = self._step(plan)
         if left := ", ".join(a for a in plan.left if a in session.last.layout.hosts):
             raise AetherError(

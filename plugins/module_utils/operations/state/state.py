@@ -29,6 +29,7 @@ from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.count_rule import CountRule
 from ...cluster.look import Look
+from ...cluster.needs import Manifest
 from ...cluster.open_routes import opened_by_slices
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
@@ -364,6 +365,7 @@ class Restore:
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
         refusals += self._too_few_instances(blueprints)
+        refusals += self.session.dialect.unloadable(m for _name, m in self._manifests(slices))
         refusals += self._opened_routes(slices)
         refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
@@ -390,18 +392,19 @@ class Restore:
         is_refused = found and any(ask(self.session, dialect.validate, text)[0] for text in texts)
         return found if is_refused else []
 
+    def _manifests(self, slices: set[str]) -> Iterator[tuple[str, Manifest]]:
+        """Read these slices in their saved JARs, or else in the cluster's, when they are needed."""
+        jars = Jars(self.session, self.session.last)
+        for artifact in sorted(slices):
+            with suppress(UnfitJar):  # also one that is nowhere
+                yield artifact, read_slice(self.saved.jars.get(artifact) or jars.read(artifact))
+
     def _opened_routes(self, slices: set[str]) -> list[Finding]:
         """Refuse slices with protected routes that everybody could use in this cluster."""
         members = public_members(self.session) if slices else []
         if not members:
             return []
-        jars = Jars(self.session, self.session.last)
-        manifests = {}
-        for artifact in slices:
-            with suppress(UnfitJar):  # also one that is nowhere
-                manifests[artifact] = read_slice(
-                    self.saved.jars.get(artifact) or jars.read(artifact)
-                )
+        manifests = dict(self._manifests(slices))
         routes = [route for manifest in manifests.values() for route in manifest.routes]
         # A missing JAR alone must not keep a cluster that has restarted from its own state.
         is_own_state = self.params["keep_newer"] or self.params["since"]

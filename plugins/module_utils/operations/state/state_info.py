@@ -14,6 +14,8 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...cluster.host import read_hosts
 from ...saving import restart_journal, saved
+from ..applications.jars import Jars
+from ..applications.predictions import on_the_source, read_manifests
 from ..members.steps import generation_to_start
 from ..session import Session
 from ..via_leader import refused
@@ -67,6 +69,12 @@ def _refuse_unfit(params: Options, session: Session, gathered: Gathered) -> None
     starts = session.generation_named(
         generation_to_start(read_hosts(params["hosts"]), "upgrade", False)
     )
-    found = not_restorable(gathered.state, starts.api) if starts is not session.generation else []
+    if starts is session.generation:
+        return
+    jars = Jars(session, gathered.look)
+    jars.running = set()  # another host has the JARs of one that is out of reach
+    manifests = read_manifests(jars, gathered.state.names())
+    found = not_restorable(gathered.state, starts.api)
+    found += on_the_source(starts.api.unloadable(manifests.values()))
     if found:
         raise refused(found, result=gathered.result())

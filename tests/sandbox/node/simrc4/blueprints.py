@@ -55,8 +55,6 @@ def deploy(node: Node, request: Request) -> Table:
 def validate(node: Node, request: Request) -> Table:
     try:
         identity, entries = _parsed(node, request.body.decode(errors="replace"))
-        if node.switches.validates_jars:
-            preflight.check(node, entries)
     except Failure as failure:
         return {"valid": False, "sliceCount": 0, "errors": [str(failure)]}
     return {"valid": True, "id": identity, "sliceCount": len(entries)}
@@ -199,7 +197,8 @@ def _parsed(node: Node, text: str) -> tuple[str, list[Table]]:
     except tomllib.TOMLDecodeError as error:
         raise Failure(400, "TOML parse error: %s" % error) from None
     _check_coordinates(document.get("id"))
-    given, entries = document.get("slices"), []
+    has_tables = re.search(r"(?m)^\s*\[\[\s*slices", text)  # inline tables are no slices
+    given, entries = has_tables and document.get("slices"), []
     if not given or not isinstance(given, list) or not all(isinstance(e, dict) for e in given):
         raise Failure(400, "Slices list cannot be empty")
     for entry in given:

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from .node import Node
 
 ROOT = "/repository/"
+HEAD = "META-INF/MANIFEST.MF"
 RESOURCES = "META-INF/resources.toml"
 KEPT = 16384  # bytes; of a larger upload only what describes it travels, so it has no download
 CHUNK = 65536
@@ -44,7 +45,7 @@ def _descriptions(content: bytes) -> dict[str, str]:
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as jar:
             names = [n for n in jar.namelist() if n.startswith(("META-INF/", "schema/"))]
-            wanted = ("META-INF/slice/", "META-INF/blueprint.toml", RESOURCES, "schema/")
+            wanted = (HEAD, "META-INF/slice/", "META-INF/blueprint.toml", RESOURCES, "schema/")
             return {n: jar.read(n).decode() if n.startswith(wanted) else "" for n in names}
     except (zipfile.BadZipFile, UnicodeDecodeError):
         return {}

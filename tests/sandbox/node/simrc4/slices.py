@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
 
 ACTIVATION, MIGRATION = 1.0, 1.0  # seconds
 PAUSES = (1, 2, 4, 8, 16)  # seconds before each retry; the next failure counts
+OTHER_ENVELOPE = re.compile(r"(?m)^Envelope-Version: (?!(100[0-7]|dev)\s*$)")
 
 
 def load(node: Node) -> None:
@@ -41,6 +43,8 @@ def _loaded(node: Node, artifact: str) -> Table:
         return _retried(node, attempt, node.switches.failed_load_reason)
     if node.switches.slice_fail and node.switches.slice_fail in artifact:
         return {"error": "The slice cannot start (simulated)", "attempt": attempt}
+    if OTHER_ENVELOPE.search(found.get(repository.HEAD, "")):
+        return {"error": "The envelope format is not supported", "attempt": attempt}
     for section in preflight.missing_sections(node, found):
         return {"error": "Failed to load config for resource: " + section, "attempt": attempt}
     routes = preflight.declared(found, "route")

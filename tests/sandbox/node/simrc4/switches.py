@@ -31,7 +31,6 @@ class Switches:
     # The open questions of docs/product-rc4.md 11, with the likelier answers.
     config_shows_file: bool = False
     keeps_instance_count: bool = True  # False: each apply sets the blueprint's number
-    validates_jars: bool = False
     leader_owns_events: bool = False  # False: BLUEPRINT_DEPLOYED and BLUEPRINT_DELETED are lost
     address_reusable: bool = True
     remembers_dead: bool = True  # False: it forgets a member a minute after its death

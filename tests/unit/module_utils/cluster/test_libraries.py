@@ -122,13 +122,6 @@ def test_which_library_works_where_another_version_is_loaded(wanted, works):
     assert wanted.works_with(wanted._replace(version="1.2.0")) is works
 
 
-def test_on_rc4_an_infra_library_must_match_its_pattern():
-    wanted = Library("org.example:infra-cache", "1.3.0", is_infra=True)
-    later, other = wanted._replace(version="1.4.0"), wanted._replace(version="2.0.0")
-    assert wanted.works_with(other) and wanted.works_with(later, checks_infra=True)
-    assert not wanted.works_with(other, checks_infra=True)
-
-
 def test_a_library_that_the_node_lacks_is_refused_only_if_the_slice_uses_it(cluster):
     listed = SHARED + "org.pragmatica-lite.aether:resource-interceptors:^1.0.0-rc1\n"
     called = slice_jar(cluster.files / path_of(TAX), TAX, libraries=listed)

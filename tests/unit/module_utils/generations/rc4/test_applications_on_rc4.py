@@ -86,12 +86,11 @@ def test_the_life_of_an_application_of_twenty_slices(tmp_path):
         {"key": "of-the-desk", "name": "desk", "app_roles": ["reader", "clerk"]},
     ]
     path, database = str(tmp_path / "state"), '[database]\nname = "lending"\n'
-    with FiveMembers(
-        tmp_path, database, slice_fail="fee-add:1.2.0", validates_jars=True
-    ) as cluster:
+    with FiveMembers(tmp_path, database, slice_fail="fee-add:1.2.0") as cluster:
         cluster.environ = dict(line.split("=") for line in shlex.split(node_secrets("", keys)))
         first = cluster.start_all().task(deploy, **release("1.0.0", 1))
-        assert first["remarks"] == [] and cluster.active() == three_of_each("1.0.0")
+        (warning,) = first["remarks"]
+        assert "need an API key" in warning and cluster.active() == three_of_each("1.0.0")
         assert statuses("") == [200, 401, 401, 401]
         assert statuses("of-the-plays") == [200, 200, 200, 403]
         assert statuses("of-the-desk") == [200, 200, 200, 200]
@@ -99,7 +98,7 @@ def test_the_life_of_an_application_of_twenty_slices(tmp_path):
         cluster.task(blueprint, artifact="org.example:fee-add:1.0.0", instances=5, stable_for=0.0)
         second = cluster.task(deploy, **release("1.1.0", 2))
         assert second["release"]["migrated"] == {"database": ["V002__tables.sql"]}
-        assert cluster.active() == three_of_each("1.1.0")
+        assert cluster.active() == {**three_of_each("1.1.0"), "org.example:fee-add:1.1.0": 5}
 
         cluster.task(blueprint, artifact="org.example:fee-add:1.1.0", instances=4, stable_for=0.0)
         scaled = {**three_of_each("1.1.0"), "org.example:fee-add:1.1.0": 4}
@@ -141,12 +140,14 @@ def test_a_task_is_taken_and_lost_messages_are_announced(tmp_path):
     assert "durable topic" in plan
 
 
-def test_a_guess_does_not_block(tmp_path):
+def test_a_prediction_can_be_allowed(tmp_path):
     with Members(tmp_path, accepts_few_instances=True).start_all() as cluster:
         given = cluster.build("1.0.0", "instances = 2\n") | UNCHECKED
         jar, closed = tmp_path / "cart-1.0.0.jar", [("GET", "/cart/count", "role:clerk")]
         slice_jar(jar, CART, [("SqlConnector", "database")])
-        assert "[no_section]" in cluster.task(deploy, check_mode=True, **given)["msg"]
+        assert codes(cluster.refusal(deploy, **given)) == ["no_section"]
+        allowed = cluster.task(deploy, check_mode=True, allow=["no_section"], **given)
+        assert "[no_section]" in allowed["msg"]
         slice_jar(jar, CART, routes=closed)
         assert "[closed_route]" in cluster.task(deploy, **given)["msg"]
         assert cluster.active() == {CART: 2}
@@ -157,13 +158,13 @@ def test_a_guess_does_not_block(tmp_path):
         assert codes(cluster.refusal(deploy, allow=["no_section"], **given)) == ["no_jar"]
 
 
-def test_the_cluster_validates_before_anything_is_migrated(tmp_path):
+def test_a_blueprint_is_refused_before_anything_is_migrated(tmp_path):
     toml = OPEN + '[database]\nname = "shop"\n'
-    with Members(tmp_path, toml, validates_jars=True).start_all() as cluster:
+    with Members(tmp_path, toml).start_all() as cluster:
         given = cluster.build("1.0.0", "", "V001__a.sql")
         slice_jar(tmp_path / "cart-1.0.0.jar", CART, more=["publish.topic.0.config=sold"])
         error = cluster.refusal(deploy, **given)
-        assert codes(error) == ["invalid"] and "no subscribers" in error.message
+        assert codes(error) == ["no_subscriber"]
         assert cluster.task(application)["databases"] == []
 
 

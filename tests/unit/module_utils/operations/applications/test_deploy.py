@@ -199,7 +199,7 @@ def test_a_closed_route_that_the_former_version_has_is_no_news(tmp_path, monkeyp
         )
         assert first["remarks"]
         for warning in first["remarks"]:
-            assert "\n".join([*said, first["msg"]]).count(warning) == 1
+            assert said.count(warning) == first["msg"].count(warning) == 1
         monkeypatch.setattr(v1, "served_routes", lambda *_asked: [])
         assert release(cluster, tmp_path, "1.1.0", stand_in=False, **health)["changed"]
 

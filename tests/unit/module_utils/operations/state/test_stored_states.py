@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     intents,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4 import predictions
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     state,
@@ -135,10 +136,13 @@ def test_a_deployed_and_scaled_application_of_0_7_0_restores(tmp_path):
         assert not disks.run(state, cluster, hosts, **options)["changed"]
 
 
-def test_a_paused_task_of_0_8_0_restores(tmp_path):
+def test_a_paused_task_of_0_8_0_restores(tmp_path, monkeypatch):
     """0.8.0 has saved cart on 1.0.0-rc4, with one of its two scheduled tasks paused."""
     path = shutil.copytree(STORED / "0.8.0" / "paused_task", tmp_path / "state")
     assert json.loads((path / "manifest.json").read_text(encoding="utf-8"))["format"] == 3
+    # Its JAR was made for the simulated node, and has the format of the April builds.
+    monkeypatch.setattr(predictions, "ENVELOPES", {"8"})
+    monkeypatch.setattr("simrc4.slices.OTHER_ENVELOPE", re.compile("(?!)"))
     with Members(tmp_path).start_all() as cluster:
         cluster.task(state, path=str(path), stable_for=0.1)
         assert cluster.active() == {CART: 3}
