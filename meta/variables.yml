@@ -41,6 +41,11 @@ every play:
     type: float
     default: 5
     description: Seconds to wait for a member's answer. After that, the member counts as hanging.
+  aether_previous_cluster_secret:
+    type: str
+    description: >-
+      The secret that the nodes still run with, after you have changed O(aether_cluster_secret).
+      Remove it when the full restart has given them the new one.
   aether_validate_certs:
     type: bool
     default: true
@@ -188,7 +193,7 @@ full_restart:
     type: bool
     description: >-
       Whether the running nodes use TLS. Set it for the full restart that switches TLS on or off.
-      The default is the value of O(aether_tls).
+      The default is the value of O(aether_tls). On 1.0.0-rc4, the playbooks find that out themselves.
 restore_state:
   aether_state_path:
     type: path
@@ -224,6 +229,13 @@ support_bundle:
     type: int
     default: 2000
     description: How many lines from the end of each journal go into a support bundle.
+authority:
+  aether_access_dir:
+    type: path
+    default: ~/aether-access
+    description: >-
+      The folder on the controller that gets, for each cluster, the certificate of its CA and the
+      ADMIN key for Aether's CLI.
 rehearse:
   aether_rehearsal_java_options:
     type: list

@@ -2,19 +2,36 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# For TLS with the API of the runbook: create a private authority in the folder aether_tls_own_ca of the controller, or renew the certificate of the plays.
+# Write what clients need into the folder aether_access_dir of the controller: the certificate of the
+# cluster's CA, and a file with which Aether's CLI verifies the members and signs in.
+#
+# With aether_tls_own_ca, for the API of the runbook: create a private authority in that folder of the
+# controller instead, or renew the certificate of the playbooks.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
   vars:
-    aether__writes: [aether_tls_own_ca]
+    aether__writes: [aether_tls_own_ca, aether_access_dir]
 
-- name: Create the private authority and the certificate of the playbooks
+- name: Give the controller the certificates of the cluster
   hosts: "{{ aether_group | default('aether_nodes') }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
   tasks:
+    - name: Write what follows from the cluster's secret
+      ansible.builtin.include_tasks:
+        file: tasks/cluster_access.yml
+        apply:
+          delegate_to: localhost
+          run_once: true
+          vars: {ansible_become: false}  # also if the inventory sets it
+      when: aether_tls_own_ca | default('') is falsy
+
+    - name: End this play without a private authority
+      ansible.builtin.meta: end_play
+      when: aether_tls_own_ca | default('') is falsy
+
     - name: Check what the authority needs
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_tls

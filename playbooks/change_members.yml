@@ -19,8 +19,8 @@
 #      playbooks/stop_old_member.yml
 # 4. Only for a full restart: stop all nodes, start them again, and restore the state.
 #      playbooks/form_anew.yml
-# 5. Only for a new cluster of 1.0.0-rc4, or for a growth without room for a drain: start the nodes
-#    that must come first.
+# 5. Only for a new or growing cluster of 1.0.0-rc4, or for a growth without room for a drain: start
+#    the nodes that must come first.
 #      roles/aether_roll/tasks/step.yml
 # 6. Change the members in the order of the plan. This play has serial: 1, and stops at the first
 #    host that fails.
@@ -71,8 +71,9 @@
 - name: Form the cluster anew
   ansible.builtin.import_playbook: form_anew.yml
 
-# They wait for each other, so this saves time. Further members join in a later play.
-- name: Start the three founders of a new cluster of 1.0.0-rc4 together
+# On 1.0.0-rc4, the three founders, or the first two nodes of a growth. They wait for each other, so
+# this saves time. Further members join in a later play.
+- name: Start the nodes that get their seats together
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=true) }}"
   strategy: linear
   any_errors_fatal: false

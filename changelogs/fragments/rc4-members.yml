@@ -18,8 +18,7 @@ bugfixes:
     asks for three.
 breaking_changes:
   - A cluster of Aether 1.0.0-rc4 that an earlier version has formed keeps running, but no member can
-    join, restart or return. Convert it by one ``full_restart`` or one ``switchover``. If it has entities,
-    streams or durable topics, both lose them, and need ``-e aether_allow_data_loss=true``.
+    join, restart or return. Convert it by one ``full_restart`` or one ``switchover``.
   - On Aether 1.0.0-rc4, the hosts' Java needs the module ``jdk.compiler``. If yours lacks it, install a
     JDK, and name its ``java`` in ``aether_java``.
   - On Aether 1.0.0-rc4, the section ``cloud`` and the key ``cluster.genesis_voters`` are refused. Remove

@@ -62,11 +62,12 @@ class ActionModule(OperationAction):
 
     @contextmanager
     def around(self, inventory: Inventory, session: Session) -> Iterator[None]:
-        """Hold the turn from check to sync. Only the nodes of a new cluster may start together."""
+        """Hold the turn from check to sync. Only founders, or a joining pair, start together."""
         member = session.params["name"]
         state = session.params["state"]
         step = MemberStep.from_data(session.params["step"])
-        if state not in CHANGES or session.check_mode or step.action == "form":
+        waits_for_others = step.action == "form" or step.awaits_partner
+        if state not in CHANGES or session.check_mode or waits_for_others:
             yield
             return
         turn = Turn(inventory.group, session.endpoints, session.say)

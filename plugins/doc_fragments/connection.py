@@ -74,9 +74,15 @@ options:
     description:
       - The secret from which the nodes of a cluster with TLS derive their certificate authority. It replaces O(ca_path), O(client_cert) and O(client_key).
       - A client certificate that lives for an hour is made from it, in memory.
-      - Without O(api_key), a node of 1.0.0-rc4 that demands a key gets the admin key that follows from the secret.
+      - Without O(api_key), a node of 1.0.0-rc4 gets the admin key that follows from the secret.
       - If not given, the environment variable E(AETHER_CLUSTER_SECRET) is used, then the variable C(aether_cluster_secret).
     type: str
+  previous_cluster_secret:
+    description:
+      - The secret that the nodes still run with, until a full restart gives them O(cluster_secret).
+      - If not given, the environment variable E(AETHER_PREVIOUS_CLUSTER_SECRET) is used, then the variable C(aether_previous_cluster_secret).
+    type: str
+    version_added: 0.16.0
   minted_certificates:
     description:
       - B(Set by the collection) when it sends the module to a host, which may lack the Python

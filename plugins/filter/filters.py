@@ -11,6 +11,7 @@ from importlib.util import find_spec
 from typing import Any
 
 from ..plugin_utils.ansible_compat.workers import load_for_workers
+from ..plugin_utils.credentials.cluster_access import authority, cli_environment
 from ..plugin_utils.hosts.inventory_jar import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
@@ -68,6 +69,8 @@ def lacks_folders(paths: Mapping[str, str], folders: Sequence[Mapping[str, str]]
 PUBLIC: tuple[Callable[..., Any], ...] = (once_per_task(members), planned)
 PRIVATE: tuple[Callable[..., Any], ...] = (
     alert_rules,
+    authority,
+    cli_environment,
     exporter_files,
     installed_collection,
     jar_checksum,

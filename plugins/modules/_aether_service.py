@@ -109,6 +109,10 @@ options:
           - In a file of environment variables, one whose value is new each time, such as a
             certificate. That value alone is no reason to write the file.
         type: str
+      named_by_first_line:
+        description: Whether a file with the same first line is the same, whatever follows it.
+        type: bool
+        default: false
       directory:
         description: Whether this is a directory. It has no content.
         type: bool
@@ -296,6 +300,7 @@ FILES = {
     **FILE,
     "archive": {"no_log": True},  # too long for a log
     **options(directory=False, exclusive=False, force=True, random_variable=str),
+    **options(named_by_first_line=False),
 }
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {

@@ -54,7 +54,7 @@ from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
 from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
-from .hosts.former_ports import former_ports
+from .hosts.former_ports import former_ports, plain_members
 from .hosts.member_hosts import host_of_member
 from .inventory.app_access import allows_open_routes
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
@@ -215,6 +215,7 @@ class OperationAction(ActionBase):
                 options[option] = self._find_needle("files", options[option])
         if needs_cluster(operation):
             options["former_ports"] = former_ports(inventory, inventory.hosts)
+            options["plain_members"] = plain_members(inventory, inventory.hosts)
 
         def on_host(module: str, given: Mapping[str, Any]) -> Data:
             """Run a module on the task's host."""

@@ -100,6 +100,7 @@ def test_a_refused_plan_changes_no_member(hosts):
 def test_no_credentials_are_written_if_those_of_one_host_are_refused(empty_hosts):
     hosts = empty_hosts
     hosts.variables["aether_api_keys"] = [API_KEY]
+    hosts.host_variables["n3"]["aether_tls"] = False
     hosts.host_variables["n3"]["aether_cluster_secret"] = "a-secret-that-needs-aether-tls-too"
     run = hosts.run([play("aether_tls", serial=None)])
     assert "No credentials were written on n3" in run.failures[0].message

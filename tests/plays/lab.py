@@ -233,6 +233,10 @@ class Lab:
         self.certificate = Certificate(secret, "witness", "localhost") if secret else None
         self.context = self.certificate.as_client() if secret else None
 
+    @property
+    def headers(self) -> Dict[str, str]:
+        return {}
+
     def __enter__(self) -> "Lab":
         return self
 
@@ -524,7 +528,7 @@ class Lab:
 
     def request(self, method: str, host: str, path: str, body: Union[str, bytes, None] = None) -> str:
         data = body.encode() if isinstance(body, str) else body
-        request = urllib.request.Request(self.url(host) + path, data=data, method=method)
+        request = urllib.request.Request(self.url(host) + path, data=data, headers=self.headers, method=method)
         with urllib.request.urlopen(request, timeout=5, context=self.context) as response:
             return response.read().decode()
 

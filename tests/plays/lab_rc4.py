@@ -8,9 +8,11 @@ from __future__ import annotations
 
 import contextlib
 import json
+import ssl
 import urllib.request
 
 import hosts as sandbox
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
 from lab import Lab
 from simrc4.switches import OWN_FILE
 from simrc4.witness import Watcher
@@ -39,7 +41,20 @@ class Rc4Lab(Lab):
         super().__init__(name, hosts, folder, time_factor, formation="ok")
         self.april, self.jar = self.jar, sandbox.jar("rc4")
         self.variables = {**VARIABLES, **SECRET, "aether_state_dir": str(folder / "states")}
+        self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # it asks nodes of any secret
+        self.context.check_hostname = False
+        self.context.verify_mode = ssl.CERT_NONE
         self.answer(**answers)
+
+    @property
+    def headers(self):
+        secret = self.variables.get("aether_cluster_secret")
+        return {"X-API-Key": admin_key(secret)} if secret else {}
+
+    def url(self, host, port=None):
+        """The secret switches TLS on, as in the collection."""
+        has_tls = self.variables.get("aether_tls", self.variables.get("aether_cluster_secret"))
+        return f"{'https' if has_tls else 'http'}://{self.ips[host]}:{port or self.port}"
 
     def answer(self, **switches):
         """For the next start of each node."""
@@ -55,8 +70,8 @@ class Rc4Lab(Lab):
     def serves(self, hosts):
         """Whether the application answers on each of these hosts."""
         for host in hosts:
-            url = "http://%s:8070%s" % (self.ips[host], ROUTE)
-            urllib.request.urlopen(url, timeout=5).close()
+            url = self.url(host, 8070) + ROUTE
+            urllib.request.urlopen(url, timeout=5, context=self.context).close()
         return True
 
     def enabled(self, host):
@@ -116,7 +131,8 @@ class Rc4Lab(Lab):
     @contextlib.contextmanager
     def watched(self):
         """No id starts twice meanwhile, and no majority is lost without an excuse."""
-        with Watcher({host: self.url(host) for host in self.hosts}) as witness:
+        urls = {host: self.url(host) for host in self.hosts}
+        with Watcher(urls, self.headers.get("X-API-Key", ""), self.context) as witness:
             yield witness
         for host in self.hosts:
             journal = self.pool.exec(host, "journalctl", "--unit=aether", "--output=cat").stdout

@@ -64,10 +64,10 @@ def parse(arguments: list[str]) -> argparse.Namespace:
 
 def up(bed: Bed) -> None:
     bed.up()
-    proxy.start(bed)
     plays.write_project(bed)
     founders = {f"n{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
     plays.write_inventory(bed, bed.state.members or founders, {})
+    proxy.start(bed)
     print(f"The hosts {', '.join(HOSTS)} are up, HAProxy is {proxy.address(bed)}: {bed.folder}")
 
 

@@ -46,6 +46,8 @@ def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str
         variables.update(aether_gc="g1", aether_java_options=["-XX:TieredStopAtLevel=1"])  # nodes start sooner
     if tls and not real and release == APRIL:  # unlike real ones, they can form with TLS
         variables["aether_extra_env"] = {"AETHER_SIM_TLS_FORMS": "true"}
+    if release == RC4:  # the client of this demonstration reads the counters without a key
+        variables["aether_app_access"] = "public"
     if secret:
         variables.update(aether_tls=tls, aether_cluster_secret=secret)
     paths = []

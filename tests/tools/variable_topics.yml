@@ -96,6 +96,9 @@
     - aether_app_access
     - aether_tls
     - aether_tls_before
+    - aether_previous_cluster_secret
+    - aether_access_dir
+    - aether_tls_trust_path
     - aether_validate_certs
 
 - title: Certificate files

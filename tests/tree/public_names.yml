@@ -9,10 +9,11 @@ environment:  # with the option that it stands for
    AETHER_CLUSTER_SECRET: cluster_secret, AETHER_CONNECT_TIMEOUT: connect_timeout,
    AETHER_ENDPOINTS: endpoints, AETHER_MEMBERS: members,
    AETHER_MINTED_CERTIFICATES: minted_certificates, AETHER_READ_TIMEOUT: read_timeout,
+   AETHER_PREVIOUS_CLUSTER_SECRET: previous_cluster_secret,
    AETHER_RETIRED: retired, AETHER_USE_PROXY: use_proxy, AETHER_VALIDATE_CERTS: validate_certs}
 tasks_from:  # of roles, as their pages name them
   {aether_install: [main, verify], aether_lock: [main, begin, free, keep, take],
-   aether_tls: [main, authority, from_authority]}
+   aether_tls: [main, authority, from_authority, trust]}
 metric:  # with its labels
   {aether_application_checked: [node], aether_application_up: [node],
    aether_blueprint_removed: [blueprint], aether_certificate_left_seconds: [node, file],

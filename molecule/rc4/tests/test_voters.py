@@ -6,9 +6,18 @@
 
 from __future__ import annotations
 
+import json
+
+ASK = (
+    "curl -sf --cacert /opt/aether/launcher/ca.pem"
+    ' -H "X-API-Key: $(cut -d: -f1 /etc/aether/api-keys)"'
+    " https://$(hostname -I | cut -d' ' -f1):8080%s"
+)
+
 
 def test_each_member_votes_under_its_first_id(member):
-    voting = member.ask("/api/v1/nodes/status/%s-1" % member.name)["voterReconfiguration"]
+    status = member.host.check_output(ASK, f"/api/v1/nodes/status/{member.name}-1")
+    voting = json.loads(status)["voterReconfiguration"]
     assert voting["stage"] == "STABLE"
     assert sorted(voting["installedVoters"]) == ["n1-1", "n2-1", "n3-1"]
 

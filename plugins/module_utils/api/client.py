@@ -36,6 +36,7 @@ from weakref import WeakSet
 
 from ..basics.errors import AetherError
 from ..basics.option_names import named
+from .access import Access, Accesses
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble, at_port
@@ -147,7 +148,8 @@ class Client:
     until an endpoint counts as hanging. One request with its retries never takes longer than the
     sum of both, unless the answer is "not yet". ``allow_writes``: False in check mode. The client
     then refuses writes. ``tls``: the options of ``tls_context``. ``former_ports``: ``HOST:PORT`` of
-    an endpoint -> the port on which its node listens until it restarts.
+    an endpoint -> the port on which its node listens until it restarts. ``plain_members``,
+    ``previous_cluster_secret``: what nodes may run with until then, see ``access.py``.
     """
 
     def __init__(
@@ -160,6 +162,8 @@ class Client:
         allow_writes: bool = True,
         transport: Any = None,
         former_ports: Mapping[str, int] | None = None,
+        plain_members: Collection[str] = (),
+        previous_cluster_secret: str = "",
         **tls: Any,
     ):
         if use_proxy and HTTPX_ERROR:
@@ -171,16 +175,30 @@ class Client:
         self._timeouts = connect_timeout, read_timeout
         self._use_proxy, self._transport, self._sleep = use_proxy, transport, time.sleep
         self.way = None if use_proxy else current_way()
+        secret = tls.get("cluster_secret") or ""
+        has_only_authority = bool(tls.get("ca_path")) and not tls.get("client_cert")
+        can_verify = bool(secret) or has_only_authority
         # One for all connections: creating it is slow.
         self._verify = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.own_files: tuple[str, ...] = ()  # files with our own certificates
-        if any(endpoint.url.startswith("https:") for endpoint in self.endpoints):
+        if can_verify or any(endpoint.url.startswith("https:") for endpoint in self.endpoints):
             self._verify = tls_context(**tls)
             self.own_files = tuple(filter(None, (tls.get("ca_path"), tls.get("client_cert"))))
-        secret = tls.get("cluster_secret") or ""
+        self._previous: Client | None = None
+        if previous_cluster_secret not in ("", secret):
+            self._previous = Client(
+                endpoints,
+                api_key,
+                connect_timeout,
+                read_timeout,
+                use_proxy,
+                former_ports=former_ports,
+                cluster_secret=previous_cluster_secret,
+            )
+        self._accesses = Accesses(plain_members, can_verify, self._previous is not None)
         self._admin_key = admin_key(secret) if secret and not api_key else ""
-        self._may_use_admin_key = False
-        self.cleaner = Cleaner.of_connection({"api_key": api_key, **tls})
+        secrets = {"api_key": api_key, "previous_cluster_secret": previous_cluster_secret}
+        self.cleaner = Cleaner.of_connection({**secrets, **tls})
         self._headers = {"Accept": "application/json", "Accept-Encoding": "identity"}
         if api_key:
             if not (api_key.isascii() and api_key.isprintable()):
@@ -195,13 +213,15 @@ class Client:
     def close(self) -> None:
         for connection in self._connections.values():
             connection.close()
+        if self._previous:
+            self._previous.close()
 
     def allow_admin_key(self) -> None:
-        """For a release that has the key: it is sent from the first time that a node demands one.
-
-        Only if the user has given the cluster's secret, and no key.
-        """
-        self._may_use_admin_key = bool(self._admin_key)
+        """Send the key that follows from the secret, unless the user has given another one."""
+        if self._admin_key:
+            self._headers = {**self._headers, "X-API-Key": self._admin_key}
+        if self._previous:
+            self._previous.allow_admin_key()
 
     @property
     def sends_admin_key(self) -> bool:
@@ -324,15 +344,15 @@ class Client:
 
         ``headers``: beside the usual ones. Raises EndpointTrouble if there is no answer.
         """
-        if former_port := self._former_ports.get(endpoint.url.partition("://")[2]):
-            # First, because another program may have the new port. Without a connection nothing
-            # was sent, so a write may go to the other port, too.
-            with contextlib.suppress(NoConnection):
-                former = at_port(endpoint, former_port)
-                return self._send_with_key(former, method, path, body, headers, most)
-        return self._send_with_key(endpoint, method, path, body, headers, most)
 
-    def _send_with_key(
+        def send(access: Access) -> Answer:
+            client = self._previous if self._previous and access.has_previous_secret else self
+            place = access.endpoint(endpoint)
+            return client._send_to_either_port(place, method, path, body, headers, most)
+
+        return self._accesses.send(endpoint, send)
+
+    def _send_to_either_port(
         self,
         endpoint: Endpoint,
         method: str,
@@ -341,11 +361,12 @@ class Client:
         headers: Mapping[str, str] | None,
         most: int,
     ) -> Answer:
-        may_add_key = self._may_use_admin_key and not self.sends_admin_key and not headers
-        answer = self._send(endpoint, method, path, body, headers, most)
-        if answer.status != 401 or not may_add_key:
-            return answer
-        self._headers = {**self._headers, "X-API-Key": self._admin_key}
+        if former_port := self._former_ports.get(endpoint.url.partition("://")[2]):
+            # First, because another program may have the new port. Without a connection nothing
+            # was sent, so a write may go to the other port, too.
+            with contextlib.suppress(NoConnection):
+                former = at_port(endpoint, former_port)
+                return self._send(former, method, path, body, headers, most)
         return self._send(endpoint, method, path, body, headers, most)
 
     def _send(
@@ -481,7 +502,7 @@ class _HttpxConnections:
                 error,
                 is_connected=not isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout)),
                 is_timeout=isinstance(error, httpx.TimeoutException),
-                is_cut=isinstance(error, httpx.RemoteProtocolError),
+                is_cut=isinstance(error, (httpx.RemoteProtocolError, httpx.ReadError)),
             ) from None
 
     def close(self) -> None:

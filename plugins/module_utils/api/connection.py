@@ -22,6 +22,7 @@ CONNECTION_SPEC: Data = {
     "client_cert": {"type": "path"},
     "client_key": {"type": "path", "no_log": False},
     "cluster_secret": {"type": "str", "no_log": True},
+    "previous_cluster_secret": {"type": "str", "no_log": True},
     "minted_certificates": {"type": "str", "no_log": True},
     "validate_certs": {"type": "bool", "default": True},
     "use_proxy": {"type": "bool", "default": False},

@@ -67,6 +67,14 @@ def certificates(secret: str, life: datetime.timedelta = LIFE) -> tuple[bytes, b
     return _signed(AUTHORITY, signer.public_key(), signer, life, signs=True), chain
 
 
+def authority_certificate(secret: str) -> str:
+    """Return the authority as PEM. Its signature is new each time, so a first line names its key."""
+    signer = authority_key(secret)
+    key_id = x509.SubjectKeyIdentifier.from_public_key(signer.public_key()).digest.hex()
+    certificate = _signed(AUTHORITY, signer.public_key(), signer, KEEPERS_LIFE, signs=True)
+    return f"# {AUTHORITY} {key_id}\n{certificate.decode()}"
+
+
 def for_a_host(secret: str, life: datetime.timedelta = LIFE) -> str:
     """Make the value of the option ``minted_certificates``."""
     return " ".join(base64.b64encode(part).decode() for part in certificates(secret, life))

@@ -111,4 +111,5 @@ def _chunks(response: HTTPResponse) -> Iterator[bytes]:
 
 def _no_response(error: Exception, is_connected: bool) -> NoResponse:
     is_timeout = isinstance(error, (socket.timeout, TimeoutError))  # two classes on Python 3.9
-    return NoResponse(error, is_connected, is_timeout, is_cut=isinstance(error, HTTPException))
+    is_cut = isinstance(error, (HTTPException, ConnectionResetError))
+    return NoResponse(error, is_connected, is_timeout, is_cut)

@@ -28,10 +28,13 @@ REPLACE = (
 )
 EXPIRED = f"its certificate has expired or is not valid yet. Check the clocks. {REPLACE}"
 REFUSED = rf"OpenSSL refuses its certificate: \1. {REPLACE}"
-OPTIONS = ("ca_path", "client_cert", "client_key", "cluster_secret")  # in braces in the messages
+# In braces in the messages.
+OPTIONS = ("ca_path", "client_cert", "client_key", "cluster_secret", "previous_cluster_secret")
+# What a handshake ends with if the node hangs, or closes its port meanwhile.
+UNFINISHED = re.compile(r"timed out|eof occurred|unexpected[ _]eof|has been closed")
 USES_HTTP = (
-    "it uses plain HTTP. Write http:// in its endpoint, or correct aether_tls. To turn TLS on, run"
-    " full_restart with -e aether_tls_before=false"
+    "it uses plain HTTP. Write http:// in its endpoint, or set aether_tls: false. To turn TLS on,"
+    " run full_restart, before 1.0.0-rc4 with -e aether_tls_before=false"
 )
 USES_HTTPS = (
     "it uses HTTPS. Write https:// in its endpoint, or correct aether_tls. To turn TLS off, run"
@@ -49,7 +52,8 @@ MEANINGS = (
     (
         r"verify failed.*(issuer certificate|first certificate|self.signed|signature failure)",
         "its certificate comes from an unknown authority. Set {ca_path}, or the right"
-        " {cluster_secret}",
+        " {cluster_secret}. If you have changed the secret, put the one that the nodes run with"
+        " into {previous_cluster_secret}",
     ),
     (r"verify failed: ([^(]*[^( ])", REFUSED),
     (
@@ -170,7 +174,14 @@ def tls_trouble(
         if match := re.search(pattern, text):
             is_invalid = meaning in (EXPIRED, REFUSED)
             return _insecure(url, match.expand(_with_names(meaning)), is_invalid)
-    return _insecure(url, f"TLS fails ({said})")
+    if not UNFINISHED.search(text):
+        return _insecure(url, f"TLS fails ({said})")
+    if _speaks_plain_http(url, timeout, way):  # such a port waits for the end of a request line
+        return _insecure(url, USES_HTTP)
+    if "timed out" in text:
+        problem = "accepts connections, but does not answer the TLS handshake. Look at its journal."
+        return EndpointTrouble("hanging", problem, may_pass=True, url=url)
+    return None
 
 
 def _insecure(url: str, why: str, has_invalid_certificate: bool = False) -> EndpointTrouble:
@@ -193,5 +204,18 @@ def _speaks_tls(url: str, timeout: float, way: Way | None) -> bool:
             connection.settimeout(timeout)
             context.wrap_socket(connection).close()
             return True
+    except (OSError, EndpointTrouble):
+        return False
+
+
+def _speaks_plain_http(url: str, timeout: float, way: Way | None) -> bool:
+    """True if the port answers a request without TLS. The request has no key."""
+    place = urlsplit(url)
+    connect = way.connect if way else connect_directly
+    try:
+        with connect(place.hostname or "", place.port or 443, timeout) as connection:
+            connection.settimeout(timeout / 2)
+            connection.sendall(b"GET /health/live HTTP/1.1\r\nHost: aether\r\n\r\n")
+            return connection.recv(5) == b"HTTP/"
     except (OSError, EndpointTrouble):
         return False

@@ -69,8 +69,9 @@ class Cleaner:
     @classmethod
     def of_connection(cls, options: Mapping[str, Any]) -> Cleaner:
         """Make one for the secrets that a member knows, from the options of a connection."""
-        secret = options.get("cluster_secret") or ""
-        return cls([options.get("api_key") or "", secret, secret and admin_key(secret)])
+        names = ("cluster_secret", "previous_cluster_secret")
+        secrets = [options[name] for name in names if options.get(name)]
+        return cls([options.get("api_key") or "", *secrets, *map(admin_key, secrets)])
 
     def text(self, text: str) -> str:
         """Return one printable line without secrets."""

@@ -68,6 +68,7 @@ class HostState:
     command: Sequence[str] = ()  # without secrets
     running_jar: str = ""
     secret_digest: str = ""
+    is_plain: bool | None = None  # its aether.toml switches TLS off; None without that setting
     credentials: Data = field(default_factory=dict)  # what the node has started with
     changed_since_start: Sequence[str] = ()
     # What earlier runs have left

@@ -42,6 +42,7 @@ class WantedNode:
     secret_digest: str = ""
     unread_certificates: str = ""  # why ``digests`` lacks them
     has_keys: bool = False
+    readable_passwords: Sequence[str] = ()  # settings that Aether shows to callers below ADMIN
     environment: Sequence[str] = ()
     enabled: bool = True
     ports: Mapping[str, int] = field(default_factory=dict)
@@ -96,6 +97,10 @@ class Host:
     lockout: str = ""  # why the new API keys would lock somebody out
     filter_problem: str = ""  # for status: one of FILTER_PROBLEMS
     certificate_problem: str = ""  # why its node must not start with the inventory's files
+
+    @property
+    def wants_tls(self) -> bool:
+        return "=https:" in self.endpoint
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Host:

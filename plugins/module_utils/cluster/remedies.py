@@ -150,6 +150,8 @@ REMEDIES = {
     "other_release": Remedy("upgrade"),
     "other_secret": Remedy(FULL_RESTART),
     "tls_changed": Remedy(f"{FULL_RESTART} -e aether_tls_before={{before}}"),
+    "other_tls": Remedy(FULL_RESTART),
+    "ports_turn": BY_HAND,
     "api_open": Remedy(FULL_RESTART),
     "overridden": BY_HAND,
     "masked": BY_HAND,

@@ -116,7 +116,7 @@ class Session(ABC):
             text = text % tuple(", ".join(ids) for ids in (self.members, self.retired, named))
             raise AetherError("bad_input", text)
         self.last = Look(self.members, ())
-        names = {*CONNECTION_SPEC, "former_ports"} - OWN_OPTIONS
+        names = {*CONNECTION_SPEC, "former_ports", "plain_members"} - OWN_OPTIONS
         options: Data = {n: given(n) for n in names if given(n) not in (None, "")}
         self.client = Client(
             self.endpoints, allow_writes=not self.check_mode, transport=self.transport, **options

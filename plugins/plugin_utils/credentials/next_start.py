@@ -25,10 +25,15 @@ from .proof import Proof
 Seen = Mapping[str, Any]  # of _aether_host_info
 
 
+def generation_of(inventory: Inventory, seen: Seen) -> str:
+    """Return that of the host's JAR, or else of the inventory's. Empty if neither is known."""
+    return generation_on(seen) or str(of_inventory(inventory.here, [seen]).get("generation", ""))
+
+
 def refusals(inventory: Inventory, seen: Seen, proof: Proof) -> Iterator[Finding]:
     """Only the first one counts: later checks rely on the earlier ones."""
     node = NodeFiles(inventory.here)
-    generation = generation_on(seen) or of_inventory(inventory.here, [seen]).get("generation", "")
+    generation = generation_of(inventory, seen)
     if errors := list(_wrong_settings(node, seen, generation)):
         yield Finding("configuration", " ".join(errors))
     # A playbook that only distributes files needs no certificate of its own.
@@ -39,7 +44,7 @@ def refusals(inventory: Inventory, seen: Seen, proof: Proof) -> Iterator[Finding
             "other_secret",
             "The node runs with another aether_cluster_secret, and could not join the others after"
             " its next start. Leave out this role: full_restart writes the new secret itself, while"
-            " all nodes are stopped. It cannot do that while they use TLS.",
+            " all nodes are stopped.",
         )
     if problem := _lockout(inventory, node, seen, generation):
         yield Finding("key_lockout", problem)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the members that listen on another management port than the inventory has.
+"""Finds the members whose management port differs from the inventory, by its number or by TLS.
 
 Such a member may restart or be rolled back at any moment of a run. So its endpoint stays that of
 the inventory, and the client tries both ports (module_utils/api/client.py).
@@ -12,6 +12,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ...module_utils.basics.release import RC4
+from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.host.system.process import management_port_in
 from ..inventory.cluster import Inventory, member_of
 from ..run_state import HostResults
@@ -28,6 +30,18 @@ def former_ports(inventory: Inventory, hosts: Iterable[str]) -> dict[str, int]:
         if found != member["management_port"]:
             ports[f"{member['address']}:{member['management_port']}"] = found
     return ports
+
+
+def plain_members(inventory: Inventory, hosts: Iterable[str]) -> list[str]:
+    """List the members of 1.0.0-rc4 that this run has found without the TLS of the inventory."""
+    names = []
+    for host in hosts:
+        results = HostResults.of(inventory.hostvars, host)
+        seen = results.inspection or results.keeper_inspection
+        if seen.get("is_plain") and generation_on(seen) == RC4:
+            member = member_of(inventory.variables_of(host))
+            names += [member["id"]] if "=https:" in member["endpoint"] else []
+    return names
 
 
 def _port_on_host(results: HostResults) -> int | None:

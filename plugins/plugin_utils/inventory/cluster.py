@@ -228,7 +228,7 @@ def member_of(variables: HostVariables) -> Member:
     address = variables.get("aether_address") or _ansible_address(variables) or variables.host
     port = value_of("aether_cluster_port", variables)
     management_port = value_of("aether_management_port", variables)
-    scheme = "https" if variables.get("aether_tls") else "http"
+    scheme = "https" if value_of("aether_tls", variables) else "http"
     return {
         "id": identity,
         "host": variables.host,

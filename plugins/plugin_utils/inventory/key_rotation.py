@@ -40,8 +40,8 @@ OVERRIDDEN = (
 
 def changes_keys(seen: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
     """Whether a member has started with another file of secrets than the inventory makes."""
-    paths = [path for path in wanted["digests"] if path.endswith("/secrets.env")]
-    differs = any(seen["digests"][path] != wanted["digests"][path] for path in paths)
+    paths = [path for path in wanted["digests"] if path.endswith(("/secrets.env", "/api-keys"))]
+    differs = any(seen["digests"].get(path) != wanted["digests"][path] for path in paths)
     is_pending = any(path in seen.get("changed_since_start", ()) for path in paths)
     return bool(seen["peers"]) and (differs or is_pending)
 

@@ -42,6 +42,7 @@ INPUTS = frozenset(
 )
 # What a run writes. The monitoring host may be the controller.
 OUTPUTS = (
+    "aether_access_dir",
     "aether_artifacts_dir",
     "aether_bundle_dir",
     "aether_capacity_file",

@@ -15,7 +15,7 @@ import shlex
 from collections import UserDict
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
-from functools import cache, wraps
+from functools import cache, cached_property, wraps
 from ipaddress import ip_interface
 from itertools import product
 from typing import Any, Callable
@@ -160,7 +160,15 @@ def value_of(name: str, variables: Variables) -> Any:
         value = plain(value) if isinstance(variables, HostVariables) else typed(name, value)
     except ValueError as error:
         raise ValueError("%s is not usable. %s" % (name, error)) from None
+    if value is None and name == "aether_tls":
+        return _has_secret(variables)
     return options()[name].get("default") if value is None else value
+
+
+def _has_secret(variables: Variables) -> bool:
+    if isinstance(variables, HostVariables):
+        return variables.has_secret
+    return bool(variables.get("aether_cluster_secret"))
 
 
 def correct_answers(given: Data, names: Collection[str], hostvars: Any) -> None:
@@ -396,13 +404,29 @@ class HostVariables(UserDict[str, Any]):
             shown = "not usable" if is_secret(name) else repr(plain(value))
             return "is %s. %s" % (shown, str(error).rstrip("."))
         except AnsibleError:
-            switches = (switch for switch, names in SWITCHES.items() if names.fullmatch(name))
-            why = self._unreadable(name) if all(value_of(s, self) for s in switches) else None
+            why = self._unreadable(name) if self._is_used(name) else None
             self.lacks_facts = self.lacks_facts or why == NOT_GATHERED
             if why and not (why == NOT_GATHERED and self._leaves()):
                 return why
             self._typed[name] = None
         return None
+
+    @cached_property
+    def has_secret(self) -> bool:
+        """Whether aether_cluster_secret is set, also to a value that cannot be read here."""
+        name = "aether_cluster_secret"
+        if name not in self.data:
+            return False
+        try:
+            return without_additions(name, plain(self.rendered(name))) not in EMPTY
+        except AnsibleError:
+            return True
+
+    def _is_used(self, name: str) -> bool:
+        if name == "aether_cluster_secret" and self.data.get("aether_ca_path"):
+            return False  # those who only watch a cluster verify it with that file
+        switches = (switch for switch, names in SWITCHES.items() if names.fullmatch(name))
+        return all(value_of(switch, self) for switch in switches)
 
     def rendered(self, name: str) -> Any:
         """Return the value as a template gets it. Ansible allows ``omit`` only in a container."""

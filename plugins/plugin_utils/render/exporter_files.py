@@ -15,6 +15,7 @@ from typing import Any
 from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
+from ...module_utils.api.admin_key import admin_key
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.host.installed.written_files import pack
@@ -25,6 +26,7 @@ from ..inventory.default_key import least_key
 from ..inventory.dispensable import why_unusable
 from ..inventory.monitoring import secret_suffix, watched_elsewhere
 from ..inventory.variables import EMPTY, HostVariables, Variables, options, value_of
+from .launcher import authority_file
 from .node_files import secret_file, secrets
 from .program_files import EXPORTER, JSON, options_of, program_files
 from .units import UNIT, unit
@@ -42,6 +44,7 @@ class Side:
     config: Data
     secret_lines: str
     certificates: Mapping[str, str]  # path on the host -> path on the controller
+    authority: Sequence[Data] = ()  # the file of the CA that follows from the secret
 
 
 def exporter_files(
@@ -87,6 +90,7 @@ def exporter_files(
         {"path": UNIT % of("service_name"), "content": unit_text},
         secret_file(folder + "/secrets.env", "".join(side.secret_lines for side in sides)),
         *({**secret_file(path, text), **owner} for path, text in zip(sources, certificates)),
+        *({**file, **owner} for side in sides for file in side.authority),
     ]
 
 
@@ -158,6 +162,13 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
         option: f"{folder}/{prefix}{name}" if access[option] else ""
         for option, name in CERTIFICATES.items()
     }
+    sources = {path: access[option] for option, path in paths.items() if path}
+    # The exporter never gets the secret, with which it could join the cluster.
+    secret = access["cluster_secret"]
+    authority = []
+    if secret and not paths["ca_path"]:
+        paths["ca_path"] = f"{folder}/{prefix}{CERTIFICATES['ca_path']}"
+        authority.append(authority_file(paths["ca_path"], secret))
     cluster = members(inventory.hostvars, inventory.hosts)
     config = {
         "group": inventory.group,
@@ -165,13 +176,8 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
         "options": {**options_of(cluster, access["api"]), **paths, "retired": inventory.retired()},
         "secret_suffix": suffix,
     }
-    # On 1.0.0-rc4 an ADMIN key follows from the secret.
-    uses_tls = any("https:" in member["endpoint"] for member in cluster)
-    needs_secret = uses_tls or not access["api_key"]
-    values = {
-        "AETHER_API_KEY" + suffix: access["api_key"],
-        "AETHER_CLUSTER_SECRET" + suffix: access["cluster_secret"] if needs_secret else "",
-    }
+    key = access["api_key"] or (admin_key(secret) if secret else "")
+    values = {"AETHER_API_KEY" + suffix: key}
     if probe := _probe_of(inventory, host):
         # The path is a secret, too: its query may have a token.
         values["AETHER_PROBE" + suffix] = json.dumps(probe, sort_keys=True)
@@ -181,7 +187,7 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
         }
     # In a pair, an empty line tells the check of new keys that the side is watched without one.
     lines = secrets(**values) if is_alone else environment_lines(values)
-    return Side(config, lines, {path: access[option] for option, path in paths.items() if path})
+    return Side(config, lines, sources, authority)
 
 
 def texts_of(paths: Iterable[str], hostvars: Any) -> list[str]:

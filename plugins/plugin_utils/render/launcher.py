@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ...module_utils.api.minting import KEEPERS_LIFE, certificates
+from ...module_utils.api.minting import authority_certificate
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.installed.launcher_files import FOLDER
 from ..inventory.paths import ROOT
@@ -21,8 +21,12 @@ ADAPTER = FILES / "OwnHosts.java"
 def launcher_files(variables: Variables) -> list[Data]:
     """They belong to the collection, so a difference is no reason to restart a node."""
     texts = program_files(LAUNCHER)
-    if value_of("aether_tls", variables):
-        secret = value_of("aether_cluster_secret", variables)
-        texts["ca.pem"] = certificates(secret, KEEPERS_LIFE)[0].decode()
     folder = f"{value_of('aether_install_dir', variables)}/{FOLDER}"
-    return [{"path": f"{folder}/{name}", "content": text} for name, text in texts.items()]
+    files: list[Data] = [{"path": f"{folder}/{n}", "content": text} for n, text in texts.items()]
+    # Also without aether_tls, because plain ports turn into HTTPS.
+    secret = value_of("aether_cluster_secret", variables)
+    return [*files, authority_file(f"{folder}/ca.pem", secret)]
+
+
+def authority_file(path: str, secret: str) -> Data:
+    return {"path": path, "content": authority_certificate(secret), "named_by_first_line": True}

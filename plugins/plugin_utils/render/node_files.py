@@ -17,6 +17,7 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
+from ...module_utils.api.admin_key import admin_key
 from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
@@ -24,6 +25,7 @@ from ...module_utils.generations.nodes import NODES, api_of
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.config.sections import Database
+from ...module_utils.host.installed.key_files import DERIVED_KEY, KEY_FILES, KEYS, SECRET
 from ...module_utils.host.installed.launcher_files import has_launcher
 from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.shared_file import with_lines
@@ -69,6 +71,8 @@ class NodeFiles:
             own["tls.auto_generate"] = True
         self.wanted = merge_hash(self["config"], self["host_config"])
         self.has_keys = has_keys(variables)
+        if self.kind.HAS_KEY_FILES and self["app_access"] != "public":
+            self.has_keys |= bool(self["cluster_secret"])
         self.configuration = self.kind.configuration(self, own)
         configured = {**self.configuration.environment, **self["extra_env"]}
         self.environment = self.kind.environment(self, configured)
@@ -131,11 +135,27 @@ class NodeFiles:
             # The Maven repository that the product calls "local".
             {"path": self["data_dir"] + "/repository", "directory": True, "mode": "0750", **owner},
             *([toml] if content else []),
-            secrets_file(self.variables),
+            *self.secret_files(),
             # Others may have written lines of their own.
             {**secret_file(folder + "/aether.env", lines), "shared": True},
             {**options, **owner, "shared": True},
         ]
+
+    def secret_files(self) -> list[Data]:
+        """With key files, secrets.env loses the lines that an earlier release has written."""
+        if not self.kind.HAS_KEY_FILES:
+            return [secrets_file(self.variables)]
+        emptied = {**secret_file(self["config_dir"] + "/secrets.env", ""), "shared": True}
+        return [*key_files(self.variables, self.group), emptied]
+
+    def readable_passwords(self) -> list[str]:
+        """Name the secrets in the node's settings that a caller without the role ADMIN can read."""
+        has_weaker_key = any(entry.get("role") != "ADMIN" for entry in self["api_keys"])
+        if not self.kind.HAS_KEY_FILES or (self.has_keys and not has_weaker_key):
+            return []
+        variables = [item for item in self["extra_env"].items() if item[0].startswith("AETHER_")]
+        settings = [*values(self.wanted), *variables]
+        return [name for name, value in settings if is_secret_setting(name, str(value))]
 
     def _has_secret_in_toml(self) -> bool:
         settings = [*values(self.wanted), ("", self["repositories"] or self.step.repositories)]
@@ -175,6 +195,16 @@ def secrets_file(variables: Variables) -> Data:
     secret = value_of("aether_cluster_secret", variables)
     lines = node_secrets(secret, value_of("aether_api_keys", variables))
     return {**secret_file(path, lines), "shared": True}
+
+
+def key_files(variables: Variables, group: str) -> list[Data]:
+    """The derived key is among the keys, so a node accepts it before it is in a cluster."""
+    folder = value_of("aether_config_dir", variables)
+    secret = value_of("aether_cluster_secret", variables)
+    derived = {"key": admin_key(secret), "name": DERIVED_KEY, "role": "ADMIN"}
+    texts = {SECRET: secret, KEYS: key_list([derived, *value_of("aether_api_keys", variables)])}
+    readable = {"group": group, "mode": "0640"}
+    return [{**secret_file(f"{folder}/{KEY_FILES[n]}", texts[n]), **readable} for n in texts]
 
 
 def certificate_files(variables: Variables, user: str, group: str) -> list[Data]:
@@ -253,13 +283,17 @@ def app_roles(api_key: Mapping[str, Any]) -> str:
     return ",".join(dict.fromkeys(map(str, roles if isinstance(roles, list) else [roles])))
 
 
+def key_list(api_keys: Sequence[Mapping[str, Any]]) -> str:
+    """Write the keys as a node reads them."""
+    return ";".join(
+        f"{entry['key']}:{entry['name']}:{app_roles(entry)}:{entry.get('role', 'VIEWER')}"
+        for entry in api_keys
+    )
+
+
 def node_secrets(cluster_secret: str, api_keys: Sequence[Mapping[str, Any]]) -> str:
     """The lines of secrets.env."""
-    keys = [
-        "%s:%s:%s:%s" % (entry["key"], entry["name"], app_roles(entry), entry.get("role", "VIEWER"))
-        for entry in api_keys
-    ]
-    return secrets(AETHER_CLUSTER_SECRET=cluster_secret, AETHER_API_KEYS=";".join(keys))
+    return secrets(AETHER_CLUSTER_SECRET=cluster_secret, AETHER_API_KEYS=key_list(api_keys))
 
 
 def secrets(**given: str) -> str:

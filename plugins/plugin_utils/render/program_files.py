@@ -54,14 +54,18 @@ def keeper_files(
     cluster: Sequence[Member],
     me: str,
     former_ports: Mapping[str, int] | None = None,
+    plain_members: Sequence[str] = (),
 ) -> list[Data]:
     """``variables``: those of the host. ``me``: the id of its node.
 
     ``former_ports``: of members that have yet to restart with another management port.
+    ``plain_members``: those that have yet to restart with TLS.
     """
     connection = options_of(cluster, value_of("aether_api", variables))
     if former_ports:
         connection["former_ports"] = dict(former_ports)
+    if plain_members:
+        connection["plain_members"] = list(plain_members)
     if allows_open_routes(variables):
         connection["allow_open_routes"] = True
 
@@ -93,14 +97,13 @@ def keeper_files(
         "port": of("keeper_port"),
         "options": connection,
     }
-    uses_tls = any("https:" in member["endpoint"] for member in cluster)
-    # Without a key of its own, the keeper may need the one that follows from the secret.
-    secret = of("cluster_secret") if of("tls") or not of("keeper_api_key") else ""
+    # Also with a key of its own and without aether_tls, because plain ports turn into HTTPS.
+    secret = of("cluster_secret")
     own_secrets = secrets(
         AETHER_API_KEY=of("keeper_api_key"),
         AETHER_CLUSTER_SECRET=secret,
         AETHER_STATE_COPY=" ".join(hidden_copy.splitlines()),
-        **{MINTED: for_a_host(secret, KEEPERS_LIFE) if secret and uses_tls else ""},
+        **{MINTED: for_a_host(secret, KEEPERS_LIFE) if secret else ""},
     )
     needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
     needs_config_dir = any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed)

@@ -85,6 +85,7 @@ def wanted_node(
         "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",
         "unread_certificates": unread_certificates,
         "has_keys": node.has_keys,
+        "readable_passwords": node.readable_passwords(),
         "environment": sorted(node.environment),
         "enabled": node.kind.RETURNS,
         "ports": {name: value_of(name, variables) for name in USE_PORT},

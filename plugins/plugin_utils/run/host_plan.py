@@ -93,7 +93,8 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     has_needrestart = any(path.startswith("/etc/needrestart/") for path in state.paths)
     hands_over = fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced)
     takes_over = starts_node and change == "adopt" and variables.host in results.adopted_nodes
-    needs_certificates = starts_node and bool(variables.get("aether_tls")) and not stays_bare
+    has_own_ca = bool(variables.get("aether_tls") and variables.get("aether_tls_own_ca"))
+    needs_certificates = starts_node and has_own_ca and not stays_bare
     lacks_nft = value_of("aether_firewall", variables) and state.firewall.get("has_nft") is False
     installs_nftables = lacks_nft and bool(state.active or state.peers or starts_node)
     further_work = (takes_over, needs_certificates, copying, not has_needrestart, hands_over)

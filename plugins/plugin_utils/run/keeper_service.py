@@ -20,7 +20,7 @@ from ...module_utils.host.installed.written_files import unpacked
 from ...module_utils.host.notes.maintenance import MARK
 from ...module_utils.saving.saved import newer_format
 from ..collection_version import collection_version, is_newer
-from ..hosts.former_ports import former_ports
+from ..hosts.former_ports import former_ports, plain_members
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of
 from ..inventory.default_key import default_key
 from ..inventory.variables import Variables, options, value_of
@@ -63,8 +63,10 @@ def keeper_service(
     _check_downgrade(variables.host, run.own.inspection or HostResults(variables).keeper_inspection)
     if not run.is_planned:  # a plan has compared the inventory with the peer lists
         _check_members(inventory, members)
-    ports = former_ports(inventory, _not_restarted(run, members))
-    files = keeper_files(_settings(inventory, run), members, own["id"], ports)
+    unchanged = _not_restarted(run, members)
+    ports = former_ports(inventory, unchanged)
+    plain = [] if run.plan.anew else plain_members(inventory, unchanged)
+    files = keeper_files(_settings(inventory, run), members, own["id"], ports, plain)
     if not run.own.has_keeper_role_run and has_files(run.own.running_keeper, files):
         return None
     started = {

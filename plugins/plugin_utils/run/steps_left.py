@@ -93,9 +93,9 @@ def planned(
     plan = run.plan
     if which == "all":
         return list(plan.everyone)
-    founders = founding_hosts(plan)
+    at_once = founding_hosts(plan) or _joining_pair(hostvars, plan)
     hosts = [step.host for step in plan.steps if step.play == which]
-    hosts = [host for host in hosts if together in (None, host in founders)]
+    hosts = [host for host in hosts if together in (None, host in at_once)]
     is_later_play = bool(hosts) and plan.steps[0].play != which
     if is_later_play and run.steps_left:  # aether_window has ended the changes
         return []
@@ -114,3 +114,14 @@ def founding_hosts(plan: RegisteredPlan) -> list[str]:
     if NODES[api_of(plan.generation, plan.api)].FORMS_IN_TURN:
         return []
     return [step.host for step in plan.steps if step.action == "form"]
+
+
+def _joining_pair(hostvars: Any, plan: RegisteredPlan) -> list[str]:
+    """List the two hosts with which a growth begins. They get their seats only together."""
+    pair = plan.steps[:2]
+    if [step.awaits_partner for step in pair] != [True, False]:
+        return []
+    variables = [HostVariables(hostvars, step.host) for step in pair]
+    if any(host.get("aether_pause") or host.get("aether_window") for host in variables):
+        return []
+    return [step.host for step in pair]

@@ -18,6 +18,7 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
+from ...module_utils.cluster.client_changes import balancer_lines, key_lines
 from ...module_utils.cluster.count_rule import VARIABLE, RuledCounts, read_rule
 from ...module_utils.cluster.data_loss import CONSENT, DataLoss
 from ...module_utils.cluster.switchover import stages, steps
@@ -190,6 +191,8 @@ class Planner:
                 self._ruled, len(target.hosts), target.group
             )
             yield from self._applications.differences()
+        if stages.OPEN in self.plan.stages:
+            yield from self._changes_for_clients()
         if stages.DEPLOY in self.plan.stages:
             yield f"Migrations run while {source.group} still serves, and are never rolled back."
         if stages.OBSERVE in self.plan.stages and not self.groups.option("aether_check_path"):
@@ -201,6 +204,19 @@ class Planner:
             yield f"Accepted: {with_code(finding.sentence, finding.code)}"
         for warning in self._predictions[1]:
             yield f"Accepted: {warning}"
+
+    def _changes_for_clients(self) -> Iterator[str]:
+        source = self.groups.nodes(self.source.group)
+        target = self.groups.nodes(self.target.group)
+        sockets = [
+            (member["id"], f"{member['address']}:{value_of('aether_app_http_port', node)}")
+            for member, node in zip(members_of(target), target)
+        ]
+        had_tls = value_of("aether_tls", source[0])
+        yield from balancer_lines(had_tls, value_of("aether_tls", target[0]), sockets)
+        routes = self.source.survey.open_routes
+        if routes is not None and value_of("aether_app_access", target[0]) != "public":
+            yield from key_lines(routes)
 
     def switchover(self) -> Switchover:
         """Return all that the stages need. Only for a plan without refusals."""

@@ -24,13 +24,12 @@ from aether.api.connection import secrets_from_environment
 from aether.basics.errors import AetherError
 
 NEEDED = {"prometheus_client": (0, 14)}
-NEEDED_FOR_TLS = {"cryptography": (3, 1)}
 
 
-def missing(tls: bool) -> str:
+def missing() -> str:
     """The libraries that are missing or too old."""
     found = []
-    for name, least in {**NEEDED, **(NEEDED_FOR_TLS if tls else {})}.items():
+    for name, least in NEEDED.items():
         try:
             known = version(name)
         except PackageNotFoundError:
@@ -43,13 +42,11 @@ def missing(tls: bool) -> str:
 def serve(config: dict[str, Any]) -> str:
     """Answer Prometheus in the background, or return why that is impossible."""
     listen, port = config["listen"], config["port"]
-    endpoints = []
     for side in (config, *config.get("other_sides", ())):
         suffix = side.get("secret_suffix", "")
         side["options"].update(secrets_from_environment(suffix))
         side["probe"] = json.loads(os.environ.get(f"AETHER_PROBE{suffix}") or "{}")
-        endpoints += side["options"]["endpoints"]
-    lacking = missing(any("https:" in endpoint for endpoint in endpoints))
+    lacking = missing()
     if lacking:
         return (
             "%s lacks the Python libraries %s. Set aether_monitoring_venv to a folder where pip"

@@ -22,6 +22,7 @@ from aether.generations.rc4 import launch_rules as rules
 from aether.generations.rc4.ids import name_in
 from aether.generations.rc4.launch_rules import Launch, Report, Wait
 from aether.host.installed.copy_logs import read_copy_logs
+from aether.host.installed.key_files import SECRET, with_key_files
 from aether.host.installed.launcher_files import Invitation, LauncherFiles, sockets_of
 from launcher.history import History
 from launcher.members import Members
@@ -126,7 +127,7 @@ class Launcher:
 
 def main(command: str, name: str) -> None:
     folder = Path(__file__).resolve().parent
-    members = Members(os.environ["AETHER_CLUSTER_SECRET"], folder / "ca.pem")
+    members = Members(with_key_files(os.environ)[SECRET], folder / "ca.pem")
     launcher = Launcher(name, LauncherFiles(str(folder.parent)), History(Path.cwd()), members)
     if command == "prepare":
         lines = [f"{key}={value}\n" for key, value in launcher.prepare().variables().items()]

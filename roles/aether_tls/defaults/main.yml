@@ -3,11 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
+aether_tls: "{{ aether_cluster_secret is truthy }}"
 aether_node_id: "{{ inventory_hostname }}"
 aether_user_group: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).group }}"
 
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
-aether_tls: false
 aether_cluster_secret: ''
 aether_api_keys: []
 aether_tls_ca: ''

@@ -6,18 +6,19 @@ argument_specs:
   main:
     short_description: Write the secrets of a node, for its next start
     description:
-      - With the API C(v1), the cluster's secret and the API keys go into an environment file that only root can read. They are not in the configuration
-        file, because everybody who may read from Aether's API can see that file.
+      - On 1.0.0-rc4, the cluster's secret and the API keys go into two files that only root and the node can read. The node makes its
+        certificates from the secret.
+      - With the API C(v1), they go into an environment file that only root can read.
       - With the API of the runbook, the node's certificate and key are written beside its configuration.
-      - Restarts nothing. Removes the environment file if the node has no secrets any more.
+      - Restarts nothing.
     options: &options
       aether_tls:
         type: bool
-        default: false
         description: >-
-          Use TLS. Switching it on or off needs a full restart, because a node with TLS does not
-          connect to a node without it. With TLS, Aether 1.0.0-alpha and the April candidate never
-          form a cluster.
+          Use TLS on the management port and the application's port. It is on by default if
+          O(aether_cluster_secret) is set. Switching it on or off needs a full restart. Without it,
+          1.0.0-rc4 still turns both ports into HTTPS after 67 hours. With it, Aether 1.0.0-alpha and
+          the April candidate never form a cluster.
       aether_cluster_secret:
         type: str
         default: ""
@@ -31,8 +32,8 @@ argument_specs:
         default: []
         description: >-
           The API keys that the nodes accept, each with C(key), C(name) and C(role). Keep them in a
-          vault. Without any key, everybody who reaches the management port may do everything. The
-          runbook's API has no keys.
+          vault. On 1.0.0-rc4, the nodes also accept an ADMIN key that follows from the secret. On the
+          April builds without any key, everybody who reaches the management port may do everything.
         options:
           key:
             type: str
@@ -131,3 +132,11 @@ argument_specs:
     short_description: Create a node's key on its host, and sign its certificate with the private authority
     description: As C(main), with TLS and the runbook's API. Needs the collection C(community.crypto).
     options: *options
+  trust:
+    short_description: Give a client of the cluster, such as a load balancer, the certificate of its CA
+    description: Run it on the client's host. The certificate follows from the secret of the cluster, and is no secret itself.
+    options:
+      aether_tls_trust_path:
+        type: path
+        default: /etc/aether-ca.pem
+        description: The file into which the entry point C(trust) writes the certificate of the cluster's CA.

@@ -24,5 +24,6 @@
 - name: Write the secrets and certificates of the node
   pragmatica.aether._aether_credentials:
     state: written
+    has_key_files: "{{ aether__credentials.has_key_files }}"
     owner: "{{ aether__credentials.owner }}"
     group: "{{ aether__credentials.group }}"

@@ -12,6 +12,8 @@ from dataclasses import dataclass
 
 from balancer import SERVER_HEADER
 
+from .access import ADMIN_KEY, UNVERIFIED
+
 TIMEOUT = 10
 KINDS = {
     "test-echo": "requests",
@@ -38,14 +40,17 @@ class Answer:
         return f"{self.host} {self.status} {' '.join(self.text.split())[:300]}"
 
 
-def call(address: str, path: str, body: dict | None = None) -> Answer:
+def call(address: str, path: str, body: dict | None = None, has_tls: bool = False) -> Answer:
     """GET, or POST if there is a body. Nothing is tried twice."""
     connection = http.client.HTTPConnection(address, timeout=TIMEOUT)
+    if has_tls:
+        connection = http.client.HTTPSConnection(address, timeout=TIMEOUT, context=UNVERIFIED)
+    headers = {"Content-Type": "application/json", "X-API-Key": ADMIN_KEY}
     try:
         if body is None:
-            connection.request("GET", path)
+            connection.request("GET", path, headers=headers)
         else:
-            connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
+            connection.request("POST", path, json.dumps(body), headers)
         answer = connection.getresponse()
         text = answer.read().decode(errors="replace")
         return Answer(answer.status, text, answer.getheader(SERVER_HEADER, "-"))
@@ -89,5 +94,6 @@ def read_records(address: str) -> set[int]:
 
 def read_deliveries(address: str) -> set[int]:
     """The messages that the instance at this address has got. It forgets them when it ends."""
-    orders = call(address, "/api/durable-topic/order-status", {}).fields.get("orders", [])
+    answer = call(address, "/api/durable-topic/order-status", {}, has_tls=True)
+    orders = answer.fields.get("orders", [])
     return {order["sequence"] for order in orders}

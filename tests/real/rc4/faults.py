@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import ssl
 import time
 
 from . import nodes, proxy
@@ -13,6 +14,7 @@ from .applications import send
 from .bed import HOSTS, Bed, RowFailed
 from .row import Row
 
+SHORT_VALIDITY = "/api/v1/certificates/configure-short-validity"
 CUT_SECONDS = 100
 CUT = """
 table inet cut_off {
@@ -111,4 +113,30 @@ def power_cut(row: Row) -> None:
     address = proxy.address(bed)
     row.wait_for(lambda: "" if send(address, "requests", 0)[0] else "test-echo does not answer")
     row.figures["application_back_after"] = round(time.monotonic() - began, 1)
+    row.wait_until_whole()
+
+
+def renewal(row: Row) -> None:
+    """Every member renews its certificate. That needs Aether's development mode."""
+    bed = row.bed
+    hosts = list(bed.state.members.values())
+
+    def certificate_on(host: str) -> str:
+        try:
+            return ssl.get_server_certificate((bed.pool.ip(host), proxy.APPLICATION_PORT), timeout=5)
+        except OSError:
+            return before[host]
+
+    def fault() -> str:
+        unchanged = [host for host in hosts if certificate_on(host) == before[host]]
+        return f"{', '.join(unchanged)} has its first certificate" if unchanged else ""
+
+    before: dict[str, str] = {}
+    for host in hosts:
+        before[host] = certificate_on(host)
+        status, text = nodes.ask(bed, host, SHORT_VALIDITY, {"validitySeconds": 30})
+        if status != 200:
+            raise RowFailed(f"{host} answers {status}: {text}")
+    with row.timed():
+        row.wait_for(fault)
     row.wait_until_whole()

@@ -12,6 +12,7 @@ from collections.abc import Callable
 
 from hosts import SandboxError
 
+from .access import ADMIN_KEY
 from .bed import Bed, RowFailed
 
 MANAGEMENT_PORT = 8080
@@ -19,10 +20,12 @@ COPIES = 3
 MOST_LAG = 4  # records that a copy may be behind while the client writes
 
 
-def ask(bed: Bed, host: str, path: str) -> tuple[int, str]:
-    """Return the status and the text of a GET. Without an answer, the status is 0."""
-    url = f"http://{bed.pool.ip(host)}:{MANAGEMENT_PORT}{path}"
+def ask(bed: Bed, host: str, path: str, body: dict | None = None) -> tuple[int, str]:
+    """Return the status and the text of a GET, or of a POST. Without an answer, the status is 0."""
+    url = f"https://{bed.pool.ip(host)}:{MANAGEMENT_PORT}{path}"
     command = ["curl", "--silent", "--max-time", "5", "--write-out", "\n%{http_code}", url]
+    command += ["--insecure", "--header", f"X-API-Key: {ADMIN_KEY}"]
+    command += ["--json", json.dumps(body)] if body is not None else []
     try:
         output = bed.pool.exec(host, *command, check=False, errors="replace").stdout
     except SandboxError as error:

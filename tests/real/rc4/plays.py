@@ -18,6 +18,7 @@ from pathlib import Path
 
 from hosts import SSH_OPTIONS, ssh_key, to_yaml
 
+from .access import SECRET
 from .bed import ROOT, Bed, required_path
 
 CONFIG = """\
@@ -65,7 +66,7 @@ def write_inventory(bed: Bed, members: Mapping[str, str], others: Mapping[str, s
         "ansible_ssh_private_key_file": str(ssh_key()),
         "ansible_ssh_common_args": " ".join(SSH_OPTIONS),
         "aether_jar": str(required_path("AETHER_JAR", "a real aether-node.jar of 1.0.0-rc4")),
-        "aether_cluster_secret": "a secret for sandbox hosts only",
+        "aether_cluster_secret": SECRET,
         **FOR_SHARED_CORES,
     }
     inventory = {"aether_nodes": {"hosts": addresses(members), "vars": variables}}

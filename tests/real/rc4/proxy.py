@@ -16,20 +16,29 @@ from pathlib import Path
 
 from balancer import CONFIG, SERVER_HEADER, program
 
+from . import plays
 from .bed import HOSTS, Bed, RowFailed
 
 APPLICATION_PORT = 8070
+CA_FILE = "/etc/aether-ca.pem"
 
 
 def start(bed: Bed) -> None:
     stop(bed)
     with socket.create_server(("127.0.0.1", 0)) as probe:
         port = probe.getsockname()[1]
-    text = re.sub(r"    server .*\n", "", CONFIG.read_text())
+    authority = bed.folder / "access/aether_nodes/ca.pem"
+    if not authority.exists():
+        folder = ["-e", f"aether_access_dir={bed.folder}/access"]
+        if plays.play(bed, "authority", folder, bed.new_log("authority")):
+            raise RowFailed(f"The playbook authority has failed; see {bed.logs}")
+    example = CONFIG.with_name("haproxy-tls.cfg").read_text()
+    options = re.search(r"server n1 \S+ (.*)", example)[1].replace(CA_FILE, str(authority))
+    text = re.sub(r"    server .*\n", "", example)
     text = text.replace("bind :80", f"bind 127.0.0.1:{port}")
     text += f"    http-after-response set-header {SERVER_HEADER} %s\n"
     for host in HOSTS:
-        text += f"    server {host} {bed.pool.ip(host)}:{APPLICATION_PORT}\n"
+        text += f"    server {host} {bed.pool.ip(host)}:{APPLICATION_PORT} {options}\n"
     config = bed.folder / "haproxy.cfg"
     config.write_text(text)
     command = [program("haproxy"), "-D", "-n", "500", "-f", config, "-p", pid_file(bed)]

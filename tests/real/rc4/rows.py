@@ -41,6 +41,7 @@ ROWS: dict[str, Action] = {
     "kill": faults.kill,
     "kill-leader": partial(faults.kill, is_leader=True),
     "host-reboot": faults.host_reboot,
+    "renewal": faults.renewal,
     "minority": faults.minority,
     "power-cut": faults.power_cut,
     "killed-playbook": killed_playbook,

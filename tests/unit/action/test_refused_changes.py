@@ -83,8 +83,10 @@ def test_a_dead_member_needs_no_facts_to_leave():
 
 def test_a_vault_value_that_nothing_uses_may_be_missing():
     missing = trust_as_template("{{ vault_missing }}")
-    assert "failed" not in checked(aether_cluster_secret=missing, aether_client_key=missing)
-    assert checked(aether_cluster_secret=missing, aether_tls=True)["failed"]
+    assert "failed" not in checked(
+        aether_tls=False, aether_cluster_secret=missing, aether_client_key=missing
+    )
+    assert checked(aether_cluster_secret=missing)["failed"]
 
 
 def test_a_file_that_a_play_could_not_write_after_its_work(tmp_path, monkeypatch):

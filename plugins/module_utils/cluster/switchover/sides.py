@@ -69,6 +69,7 @@ class Survey:
     unfit_keepers: Sequence[str] = ()  # running members whose keeper is silent or too old
     generation: str = ""
     data: Sequence[str] = ()  # its keyspaces, streams and topics
+    open_routes: Sequence[str] | None = None  # without API keys: those that keys would close
 
 
 @dataclass(frozen=True)

@@ -58,6 +58,7 @@ class Node:
     SIZES: Sequence[int] = SIZES
     RETURNS = True
     HAS_CONFIG = True
+    HAS_KEY_FILES = False
     FORMS_IN_TURN = True
     GUARDED_PATH = ""
 

@@ -42,9 +42,15 @@ INSTEAD = {
 RESHUFFLE = "streaming.reshuffle_concurrency"
 ALL_AT_ONCE = 1024
 CLOSE_API = (
-    "This build may have one security mode for both ports. Set aether_app_access to api_key: routes"
-    " that a slice declares public still need no key."
+    "Aether has one security mode for both ports. Set aether_app_access to api_key: routes that a"
+    " slice declares public still need no key."
 )
+# Variable of aether_extra_env -> what to use instead. Aether shows its variables to every API key.
+KEY_VARIABLES = {
+    "AETHER_CLUSTER_SECRET": "aether_cluster_secret",
+    "AETHER_API_KEYS": "aether_api_keys",
+    "AETHER_API_KEY": "aether_api_keys",
+}
 FRESH = "Its launcher starts it again, under a fresh id."
 # Text in the journal of a process that has ended -> what to do. The first match counts.
 CAUSES = {
@@ -79,23 +85,18 @@ class Node:
     SIZES: Sequence[int] = (3, 5, 7, 9)
     RETURNS = True
     HAS_CONFIG = True
+    HAS_KEY_FILES = True
     FORMS_IN_TURN = False
     GUARDED_PATH = "/api/v1/cluster/membership"
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
-        """The product wants keys unless it is told otherwise.
-
-        Only late builds are known to read ``management.security_mode``. So the check of each start
-        asks the node without a key.
-        """
+        """One security mode counts for both ports."""
         access, keys = setup["app_access"], setup.has_keys
         mode = {"public": "none", "jwt": "jwt"}.get(access, "api-key") if keys else "none"
         own = {**own, "app-http.security_mode": mode, "cloud.provider": "own-hosts"}
         own = {**own, "cluster.nodes": max(self.SIZES)}  # so a growth changes no file
         if RESHUFFLE not in dict(values(setup.wanted)):
             own = {**own, RESHUFFLE: ALL_AT_ONCE}
-        if keys and mode == "none":
-            own = {**own, "management.security_mode": "api-key"}
         return configure(own, setup.wanted, access, keys, INSTEAD, is_rc4=True)
 
     def environment(self, setup: Setup, configured: Tree) -> Tree:
@@ -125,6 +126,7 @@ class Node:
 
     def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
         yield from self.secret_findings(setup, setup["tls_own_ca"], tls_files(setup))
+        yield from _of_access(setup)
         yield from port_findings(setup, setup.nodes)
         yield from _of_names(setup, members.names)
         for name in dict(values(setup.wanted)):
@@ -201,6 +203,17 @@ def _cluster_name(setup: Setup) -> str:
     """The name of a group often has a '_', which the product refuses."""
     of_group = setup["group"].lower().replace("_", "-")
     return str(setup["extra_env"].get(NAME) or setup["cluster_name"] or of_group)
+
+
+def _of_access(setup: Setup) -> Iterator[str]:
+    if setup["app_access"] == "public" and setup.has_keys:
+        yield f"aether_app_access: public would open the management API, too. {CLOSE_API}"
+    for name in setup["extra_env"]:
+        if instead := KEY_VARIABLES.get(name.removesuffix("_FILE")):
+            yield (
+                f"aether_extra_env has {name}, but the node gets its secret and its keys as files,"
+                f" which no API key can read. Use {instead}."
+            )
 
 
 def _of_names(setup: Setup, names: Sequence[str]) -> Iterator[str]:

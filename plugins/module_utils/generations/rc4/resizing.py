@@ -14,6 +14,7 @@ from .api import rc4
 from .seats import Seats
 
 LEADER_TIMEOUT = 60.0  # seconds; the leader may just have stopped
+SHOWN_WITHIN = 3.0  # seconds
 
 
 def wait_for_leader(session: Session) -> Seats:
@@ -36,7 +37,11 @@ def resize(session: Session, count: int) -> None:
     def is_wanted() -> bool:
         return Seats(session.observe()).wanted == count
 
-    write_through(session, request, f"the cluster is to have {count} members", is_wanted)
+    try:
+        write_through(session, request, f"the cluster is to have {count} members", is_wanted)
+    except AetherError:
+        if not session.wait(lambda: (is_wanted(), ""), SHOWN_WITHIN).met:  # by the partner's step
+            raise
 
 
 def disable_auto_heal(session: Session) -> None:

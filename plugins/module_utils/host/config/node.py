@@ -48,6 +48,7 @@ class Node(Protocol):
 
     ``SIZES``: what ``cluster.nodes`` may be. ``RETURNS``: whether a node comes back by itself, with
     its id, after a crash or a boot. ``HAS_CONFIG``: whether it reads ``aether_config``.
+    ``HAS_KEY_FILES``: whether it reads the secret and the keys from files of their own.
     ``FORMS_IN_TURN``: whether the nodes of a new cluster must start one after the other.
     ``GUARDED_PATH``: a request that the node answers itself, and must refuse without a key. Empty
     if it forwards no request to the leader.
@@ -57,6 +58,7 @@ class Node(Protocol):
     SIZES: Sequence[int]
     RETURNS: bool
     HAS_CONFIG: bool
+    HAS_KEY_FILES: bool
     FORMS_IN_TURN: bool
     GUARDED_PATH: str
 

@@ -13,6 +13,7 @@ from ..config.description import digest
 from ..notes.pending_files import invocation_of, originals
 from ..system.machine import read_text
 from ..system.systemd import read_environment
+from .key_files import DERIVED_KEY, KEY_FILES, KEYS
 
 # A private key may be in the same file.
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
@@ -28,9 +29,10 @@ def running_credentials(service: str, config_dir: str) -> Data:
         path = f"{config_dir}/{name}"
         return (replaced[path] or {}).get("content", "") if path in replaced else read_text(path)
 
-    keys = read_environment(at_start("secrets.env")).get("AETHER_API_KEYS", "")
+    keys = at_start(KEY_FILES[KEYS]) or read_environment(at_start("secrets.env")).get(KEYS, "")
+    entries = [entry.split(":") for entry in keys.split(";") if entry]
     return {
         "authorities": "\n".join(CERTIFICATE.findall(at_start("ca.pem"))),
         "chain": "\n".join(CERTIFICATE.findall(at_start("node.pem"))),
-        "key_digests": [digest(entry.partition(":")[0]) for entry in keys.split(";") if entry],
+        "key_digests": [digest(key) for key, *rest in entries if rest[:1] != [DERIVED_KEY]],
     }

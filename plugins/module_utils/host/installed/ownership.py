@@ -20,6 +20,7 @@ from typing import Any
 from ..notes import notes
 from ..notes.standby import NOTE, PROOF
 from ..system.unit import UNIT
+from .key_files import KEY_FILES
 from .launcher_files import FOLDER as LAUNCHER
 from .running import CERTIFICATES, ENVIRONMENT_FILES, START_PROGRAMS
 
@@ -30,7 +31,8 @@ RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 IN_STORAGE = ("storage/ids", "storage/stream-segments")
 OF_NODE = ("repository", *notes.OF_NODE, "hs_err_pid*.log", "java_pid*.hprof")
-OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases", LAUNCHER)
+CONFIGURATION = (*CERTIFICATES, *ENVIRONMENT_FILES, *KEY_FILES.values(), "aether.toml")
+OWN = (*PROGRAMS, *CONFIGURATION, "releases", LAUNCHER)
 
 
 def inside(folder: str, *patterns: str) -> list[str]:

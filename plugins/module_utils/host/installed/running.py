@@ -19,6 +19,7 @@ from typing import Any
 from ...api.redaction import is_secret_option
 from ...basics.errors import Data, with_code
 from ..config.description import digest, permissions_of, setting_digests, unit_digests
+from ..config.sections import settings_in
 from ..notes.notes import RUNNING, USED_IDS
 from ..notes.pending_files import originals
 from ..system.machine import read_text
@@ -26,6 +27,7 @@ from ..system.process import DELETED, jar_in
 from ..system.shared_file import own_lines
 from ..system.unit import MARK, UNIT, Unit, UnitFiles, drop_ins, foreign, is_foreign, main_process
 from .drop_in_changes import changed_since_note, read_at_start
+from .key_files import KEY_FILES, SECRET, with_key_files
 
 NOT_OURS = (
     "the collection has not written %s. The playbook adopt takes over a cluster that was installed"
@@ -37,19 +39,21 @@ SECRET_OPTIONS = "secrets.options"  # of Java, which reads them with @FILE
 ENVIRONMENT_FILES = ("aether.env", "secrets.env", SECRET_OPTIONS)
 CERTIFICATES = ("ca.pem", "node.pem", "node.key")
 START_PROGRAMS = ("booting.py", "note-id.sh")  # in aether_install_dir
-SECRET_VARIABLES = {"AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"}
 
 
 def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
     """These results of _aether_host_info. ``given``: its options. ``unit``: from systemd."""
     service, folder, process = given["service"], given["config_dir"], main_process(unit)
     toml, shared = folder + "/aether.toml", [folder + "/" + name for name in ENVIRONMENT_FILES]
-    command, secret = process.command, process.environment.get("AETHER_CLUSTER_SECRET")
+    command = process.command
+    secret = with_key_files(process.environment).get(SECRET)
     settings = drop_ins(service)
     unit_text = read_text(UNIT % service)
     texts = {toml: read_text(toml), **{path: own_lines(read_text(path)) for path in shared}}
     certificates = [f"{folder}/{name}" for name in CERTIFICATES]
     texts.update({path: read_text(path) for path in certificates if path in texts[toml]})
+    key_files = [f"{folder}/{name}" for name in KEY_FILES.values()]
+    texts.update({path: read_text(path) for path in key_files if path in unit_text})
     programs = [f"{given['install_dir']}/{name}" for name in START_PROGRAMS]
     files = [UNIT % service, *texts, *(path for path in programs if path in unit_text)]
     changed = _changed_since_start(given, files, settings) if command else []
@@ -57,6 +61,7 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
     at_start = {UNIT % service: unit_text, **texts, **replaced}
     if _has_removed_secrets(process.environment, unit_text, settings):
         changed = list(dict.fromkeys([*changed, f"{folder}/secrets.env"]))
+    has_tls = settings_in(texts[toml]).get("cluster.tls")
     return {
         "foreign": foreign(UNIT % service, unit["FragmentPath"], toml),
         "command": without_secrets(command),
@@ -65,6 +70,7 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
         "drop_ins": settings,
         "digests": {path: digest(text) for path, text in texts.items()},
         "secret_digest": digest(secret) if secret else "",
+        "is_plain": None if has_tls is None else not has_tls,
         "unit_digests": unit_digests(unit_text),
         "setting_digests": {path: setting_digests(path, text) for path, text in at_start.items()},
         "permissions": {
@@ -99,7 +105,7 @@ def _has_removed_secrets(in_process: Iterable[str], unit: str, settings: Sequenc
     """Whether the process has a secret that no file sets any more. A removed file has no date."""
     in_drop_ins = [name for drop_in in settings for name in drop_in["environment"]]
     in_files = {*UnitFiles({"": unit}).variables(), *in_drop_ins}
-    return bool(SECRET_VARIABLES.intersection(in_process) - in_files)
+    return bool(set(KEY_FILES).intersection(in_process) - in_files)
 
 
 def overwritten(files: Iterable[Mapping[str, Any]]) -> list[str]:

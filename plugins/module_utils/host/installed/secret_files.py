@@ -19,6 +19,7 @@ from ..notes.notes import IN_MEMORY
 from ..system.machine import read_text
 from ..system.shared_file import with_lines
 from ..system.unit import FENCE, UNIT, is_own, named_in
+from .key_files import KEY_FILES
 from .running import ENVIRONMENT_FILES
 
 KEEPER = "/aether_keeper.py "
@@ -33,7 +34,8 @@ def secret_files(service: str) -> dict[str, str]:
     if KEEPER in unit:
         path = f"{folder}/secrets.env"
         return {path: ""} if read_text(path) else {}
-    files = {}
+    key_files = [f"{folder}/{name}" for name in KEY_FILES.values()]
+    files = {path: "" for path in key_files if path in unit and os.path.exists(path)}
     for name in ENVIRONMENT_FILES:
         text = read_text(f"{folder}/{name}")
         of_others = with_lines(text, "")

@@ -316,6 +316,8 @@ class WrittenFiles:
                 return
         ignored = file.get("random_variable")
         differs = _without_value(old, ignored) != _without_value(content, ignored)
+        if file.get("named_by_first_line"):
+            differs = old.partition("\n")[0] != content.partition("\n")[0]
         may_replace = file.get("force", True)
         if (differs and may_replace) or not os.path.exists(path):
             if self.module._diff and secret is None and "unpacked_in" not in file:

@@ -24,6 +24,7 @@ from ...basics.errors import Data
 from ...basics.files import read_json
 from ..firewall.state import installed_files
 from ..installed.belonging import has_fresh_ids, node_id_of, peers_of
+from ..installed.key_files import KEY_FILES
 from ..installed.ownership import (
     CERTIFICATES,
     FOLDERS,
@@ -134,6 +135,7 @@ class Installation:
         part.shared = [path for path in shared if with_lines(read_text(path), "").strip()]
         part.files += [path for path in shared if path not in part.shared]
         written = [*filter(is_own, inside(config, "aether.toml")), *_certificates(config, unit)]
+        written += inside(config, *KEY_FILES.values())
         part.files += self.take(part, config, written)
         part.programs = self.take(part, install, [*inside(install, *PROGRAMS, LAUNCHER), *releases])
         part.folders += [install + "/releases"] if install in part.folders else []

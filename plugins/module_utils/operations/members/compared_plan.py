@@ -51,12 +51,15 @@ def drift(
     at_stake = {step.node for step in steps}.intersection(look.with_state)
     found = compare(session, look, hosts, at_stake - leaving)
     wanted = {host.id: host.wanted_release for host in hosts}
+    with_tls = {host.id for host in hosts if host.wants_tls}
 
     def is_refused(finding: Finding) -> bool:
         if finding.code == "not_ours":
             return want.change != "adopt"
         if finding.code in ("newer_release", "masked"):  # every change ends with the keepers
             return finding.node not in leaving
+        if finding.code == "other_tls":  # the launchers would get URLs that do not answer
+            return not all_stop
         if finding.code == "other_secret":
             return bool(starts) and not all_stop and finding.node in look.with_state
         # A member that is down may start at any time, also with a drop-in.
@@ -66,6 +69,8 @@ def drift(
         step = starts.get(finding.node or "")
         if finding.code == "other_release" and step:
             return step.release == wanted[step.node]
+        if finding.code == "ports_turn" and step:
+            return finding.node in with_tls
         is_written = step is not None and finding.code in ENDED_BY_A_START
         return is_written or finding.node in leaving or finding.code in ENDED_BY_ANY_PLAN
 
@@ -77,6 +82,8 @@ def drift(
     untouched = [host for host in hosts if host.id not in {*starts, *leaving}]
     notes += [_note(session, finding) for finding in merged(_not_compared(untouched))]
     unfit = merged(finding for finding in found.unfit if finding.node in starts)
+    readable = merged(_readable_passwords([host for host in hosts if host.id in starts]))
+    notes += [with_code(one.sentence, one.code) for one in readable]
     refusals += [one for one in unfit if one.level == ERROR]
     notes += [with_code(one.sentence, one.code) for one in unfit if one.level != ERROR]
     if at_stake:
@@ -99,6 +106,20 @@ def _applied(findings: Sequence[Finding], starting: Sequence[Host]) -> list[str]
         if host.is_compared and state.peers and not (state.active or state.foreign):
             changes += [Finding("not_applied", text, node=host.id) for text in of_next_start(host)]
     return [change.sentence for change in merged(changes)]
+
+
+def _readable_passwords(starting: Sequence[Host]) -> list[Finding]:
+    return [
+        Finding(
+            "readable_password",
+            f"Aether shows {', '.join(host.wanted.readable_passwords)} to everybody who may read"
+            " its management API, also with a VIEWER key. Keep such callers from the management"
+            " port, or give the node no key below ADMIN.",
+            node=host.id,
+        )
+        for host in starting
+        if host.wanted.readable_passwords
+    ]
 
 
 def _not_compared(hosts: Sequence[Host]) -> list[Finding]:

@@ -37,11 +37,12 @@ NEEDED_MB = 100  # for a JAR, and for what a step writes
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
 # A node that a play starts gets its files from the inventory.
 ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
-ENDED_BY_A_START |= {"other_secret", "api_open", "no_adapter"}
+ENDED_BY_A_START |= {"other_secret", "api_open", "no_adapter", "other_tls"}
 NO_ADAPTER = (
     "the node runs without the admission adapter, as release 0.15.0 of the collection has installed"
     " it. So no member can join, restart or return."
 )
+RENEWAL_HOURS = 67  # after its start, a node renews its certificate
 CONVERT = "One full_restart, with a downtime, or one switchover converts the cluster."
 
 
@@ -196,13 +197,31 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
             " none."
         )
         yield Finding("other_secret", text, node=node, remedy=remedy)
-    answers = any(view.id == node for view in look.answering)
-    if wanted.has_keys and answers and is_api_open(session, node):
+    view = next((view for view in look.answering if view.id == node), None)
+    if view and host.state.is_plain:
+        yield Finding("ports_turn", _when_ports_turn(view.uptime or 0), node=node)
+    if host.state.lacks_adapter:  # its conversion changes the rest
+        return
+    if host.state.active and host.state.is_plain == host.wants_tls:
+        text = "aether_tls differs from what the node runs with, and all members must agree on it."
+        yield Finding("other_tls", text, node=node)
+    if wanted.has_keys and view and is_api_open(session, node):
         text = (
             "the management API answers without a key, though the inventory has keys. If"
             " aether_app_access is public, set it to api_key."
         )
         yield Finding("api_open", text, node=node)
+
+
+def _when_ports_turn(uptime: float) -> str:
+    hours = RENEWAL_HOURS - int(uptime // 3600)
+    when = f"turns both HTTP ports into HTTPS in {hours} hours"
+    if hours <= 0:
+        when = "has turned both HTTP ports into HTTPS, or is about to"
+    return (
+        f"the node runs without TLS. Aether {when}, and plain clients fail from then on. TLS from"
+        " the start prevents that: remove aether_tls: false, and run full_restart or a switchover."
+    )
 
 
 def left_behind(host: Host) -> Iterator[Sequence[str]]:

@@ -17,6 +17,7 @@ from ...saving.fingerprint import fingerprint
 from ...saving.keepers import ask_keepers
 from ...saving.state import declared_counts
 from ..members.health_checks import HealthChecks
+from ..members.new_access import open_routes
 from ..members.trial import application_of
 from ..session import Session
 from ..state.gathered import Gathered, check
@@ -59,6 +60,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
         unfit_keepers=unfit_keepers,
         generation=session.generation.name,
         data=[UNKNOWN] if data is None else data,
+        open_routes=open_routes(session, look),
     )
 
 

@@ -9,21 +9,23 @@ from __future__ import annotations
 import json
 import ssl
 from collections.abc import Sequence
-from contextlib import closing
 from dataclasses import replace
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from functools import cached_property
+from itertools import islice
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
+from weakref import WeakSet
 
 from aether.api.admin_key import admin_key
+from aether.api.exchange import NoResponse, Outgoing
+from aether.api.standard_http import StandardConnections
 from aether.generations.rc4.launch_rules import Report
 from aether.host.installed.booting import ask_at_once
 from aether.host.installed.launcher_files import Listed
 
 TIMEOUT = 3.0  # seconds for one request
-LARGEST = 4_000_000  # bytes of an answer
-NO_ANSWER = (OSError, HTTPException, ValueError, LookupError, TypeError, AttributeError)
+MOST_CHUNKS = 256  # of an answer, each with up to 64 KB
+NO_ANSWER = (OSError, NoResponse, ValueError, LookupError, TypeError, AttributeError)
 
 
 class Members:
@@ -31,6 +33,8 @@ class Members:
         self._key = admin_key(secret)
         self._authority = authority
         self._urls: dict[str, str] = {}  # where each process has answered
+        self._connections: dict[str, StandardConnections] = {}
+        self._turned: set[str] = set()  # plain URLs whose port has turned into HTTPS
 
     def reports(self, listed: Sequence[Listed]) -> list[Report]:
         urls = sorted({member.url for member in listed})
@@ -87,19 +91,36 @@ class Members:
         return replace(report, sockets=sockets, wanted=wanted)
 
     def _request(self, url: str, path: str, body: object = None, key: str = "") -> Any:
-        place = urlsplit(url)
-        connection = HTTPConnection(place.netloc, timeout=TIMEOUT)
-        if place.scheme == "https":
-            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-            context.load_verify_locations(self._authority)
-            connection = HTTPSConnection(place.netloc, timeout=TIMEOUT, context=context)
+        """A plain port that cuts the connection has got TLS with Aether's renewed certificate."""
         headers = {"Content-Type": "application/json", **({"X-API-Key": key} if key else {})}
-        with closing(connection):
-            if body is None:
-                connection.request("GET", path, headers=headers)
-            else:
-                connection.request("POST", path, json.dumps(body), headers)
-            response = connection.getresponse()
-            if response.status != 200 and not path.startswith("/health/"):
-                raise HTTPException(response.status)
-            return json.loads(response.read(LARGEST))
+        with_tls = url.replace("http:", "https:", 1)
+        has_turned = url in self._turned
+        try:
+            return self._exchange(with_tls if has_turned else url, path, body, headers)
+        except NoResponse as error:
+            self._turned.discard(url)  # the member's next process begins without TLS again
+            if has_turned or url == with_tls or not error.is_cut:
+                raise
+        answer = self._exchange(with_tls, path, body, headers)
+        self._turned.add(url)
+        return answer
+
+    def _exchange(self, url: str, path: str, body: object, headers: dict[str, str]) -> Any:
+        """Connections are kept, because each handshake costs a starting node processor time."""
+        if url not in self._connections:
+            tls = self._tls if url.startswith("https:") else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            self._connections[url] = StandardConnections(tls, WeakSet())
+        method = "GET" if body is None else "POST"
+        content = None if body is None else json.dumps(body).encode()
+        request = Outgoing(method, url + path, headers, content, TIMEOUT, TIMEOUT)
+        with self._connections[url].send(request) as response:
+            text = b"".join(islice(response.chunks, MOST_CHUNKS))
+        if response.status != 200 and not path.startswith("/health/"):
+            raise ValueError(response.status)
+        return json.loads(text)
+
+    @cached_property
+    def _tls(self) -> ssl.SSLContext:
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.load_verify_locations(self._authority)
+        return context

@@ -92,6 +92,7 @@ def read(
     command: Sequence[str], environ: Mapping[str, str], disk: Disk, switches: Switches, host: str
 ) -> Settings:
     """``command`` may begin with java and its options. Raises Refusal."""
+    environ = _with_key_files(environ, disk)
     arguments, properties = _options(command, "--"), _options(command, "-D")
     document, file = _configuration(arguments.get("config"), disk, switches)
     name = _cluster_name(environ)
@@ -295,6 +296,22 @@ def _seconds(text: str) -> float:
 def _peers(text: str) -> dict[str, str]:
     entries = [entry.strip().split(":") for entry in text.split(",")]
     return {e[0]: "%s:%d" % (e[1], _number(e[2])) for e in entries if len(e) == 3}
+
+
+def _with_key_files(environ: Mapping[str, str], disk: Disk) -> Mapping[str, str]:
+    """Read the files that stand for the variables with the secret and the keys."""
+    found = dict(environ)
+    for name in ("AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"):
+        path = environ.get(f"{name}_FILE")
+        if not path:
+            continue
+        value = (disk.read(path) or b"").decode().rstrip("\r\n")
+        if not value.strip():
+            raise Refusal(1, f"FATAL: {name}_FILE file '{path}' is not readable")
+        if environ.get(name, value) != value:
+            raise Refusal(1, f"FATAL: {name} and {name}_FILE are both set and differ")
+        found[name] = value
+    return found
 
 
 def _keys(file: dict, environ: Mapping[str, str]) -> dict[str, Key]:

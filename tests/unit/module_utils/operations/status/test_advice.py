@@ -1286,6 +1286,19 @@ def secret_changed(rc4):
     yield
 
 
+@case("other_tls", Rc4)
+def tls_switched_off(rc4):
+    rc4.drift = {name: {"is_plain": False} for name in rc4.names}
+    yield
+
+
+@case("ports_turn", Rc4)
+def without_tls(rc4):
+    rc4.drift = {name: {"is_plain": True} for name in rc4.names}
+    yield
+    rc4.drift = {}
+
+
 @case("api_open", Rc4)
 def keys_ignored(rc4):
     rc4.wanted["has_keys"] = True
