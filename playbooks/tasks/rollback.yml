@@ -32,7 +32,7 @@
   ansible.builtin.fail: &no_way_back
     msg: >-
       {{ aether__failed }} The rollback is not possible: {{ aether__back.obstacle }}
-      {{ aether__back.down }} The state is saved. Fix that, and run the same command again. [no_way_back]
+      {{ aether__back.down }} {{ aether__plan.plan.lost }} The state is saved. Fix that, and run the same command again. [no_way_back]
   run_once: true
   when: aether__back.obstacle | length > 0
 
@@ -78,7 +78,7 @@
   ansible.builtin.fail:
     msg: >-
       {{ aether__failed }} {{ aether__back.msg }} But they do not serve: {{ aether__unserved.msg }}
-      {{ aether__back.down }} The state is saved. Fix that, and run the same command again. [no_way_back]
+      {{ aether__back.down }} {{ aether__plan.plan.lost }} The state is saved. Fix that, and run the same command again. [no_way_back]
   run_once: true
   when: aether__unserved | length > 0
 
@@ -97,6 +97,7 @@
   ansible.builtin.fail:
     msg: >-
       The full restart failed, and was undone. {{ aether__failed }} {{ aether__back.msg }}
-      {{ aether__served.msg if aether__choice.from_members else aether__restored.msg }} The inventory still describes what failed: correct it before you run
+      {{ aether__served.msg if aether__choice.from_members else aether__restored.msg }}
+      {{ aether__plan.plan.lost }} The inventory still describes what failed: correct it before you run
       another playbook. [went_back]
   run_once: true

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps the instance counts of a change that is under way out of a saved state."""
+"""Keeps temporary instance counts out of a saved state: those of a change, or of an outage."""
 
 from __future__ import annotations
 
@@ -11,9 +11,11 @@ from dataclasses import replace
 
 from ..basics.errors import Data
 from ..basics.text_files import toml
+from ..cluster.blueprints import Floor
+from ..cluster.look import Look
 from . import stored
 from .blueprint_files import from_note, note_of
-from .state import State
+from .state import State, declared_counts
 
 
 def lowered_slices(drain_notes: Iterable[str]) -> frozenset[str]:
@@ -25,12 +27,49 @@ def lowered_slices(drain_notes: Iterable[str]) -> frozenset[str]:
     return frozenset(slices)
 
 
+def capped_slices(look: Look, floor: Floor) -> frozenset[str]:
+    """Name the slices that the autoscaler may have lowered because a member is away.
+
+    It cuts each count that it touches down to the live members (docs/product-rc4.md 9).
+    """
+    live = len(look.layout.on_duty)
+    if not floor.counts_drift or live >= look.witness.cluster_size:
+        return frozenset()
+    return frozenset(artifact for artifact, count in look.layout.targets.items() if count == live)
+
+
+def with_wanted_counts(shown: State, look: Look, floor: Floor) -> State:
+    """Give capped slices the counts of their blueprints, as far as the cluster has seats."""
+    if not shown.counts:
+        return shown
+    counts = dict(shown.counts)
+    declared = declared_counts(shown)
+    for artifact in capped_slices(look, floor) & declared.keys() & counts.keys():
+        wanted = min(declared[artifact], look.witness.cluster_size)
+        counts[artifact] = max(counts[artifact], wanted)
+    return with_lowest_counts(replace(shown, counts=counts), floor)
+
+
+def with_lowest_counts(state: State, floor: Floor) -> State:
+    """Raise the counts that no request may ask for, and that only the autoscaler sets."""
+    if not (state.counts and floor.counts_drift):
+        return state
+    parts = (part for blueprint in state.blueprints for part in blueprint.slices)
+    minimums = {part.artifact: part.own_minimum or 0 for part in parts}
+    counts = {
+        artifact: count and max(count, floor.instances, minimums.get(artifact, 0))
+        for artifact, count in state.counts.items()
+    }
+    return replace(state, counts=counts)
+
+
 def with_saved_counts(
     shown: State, saved: State, lowered: Collection[str], are_moving: bool
 ) -> State:
     """Give the slices their saved counts and minimums, where the shown ones are temporary.
 
-    ``lowered``: see ``lowered_slices``. ``are_moving``: a playbook may change any count again.
+    ``lowered``: see ``lowered_slices`` and ``capped_slices``. ``are_moving``: a playbook may
+    change any count again.
     """
     if shown.counts is None or saved.counts is None:
         return shown

@@ -63,6 +63,7 @@ class Site:
     ``kill_in``: the play is killed at that one of its writes, pauses and tasks on hosts.
     ``on_pause``: called in each pause. ``config``: what aether_config adds to aether.toml.
     ``reads_logs``: whether the hosts tell which of their copies are damaged.
+    ``load``: the load average of each host, which has two cores.
     ``touched``: the members whose service a play has stopped or started.
     """
 
@@ -75,6 +76,7 @@ class Site:
         self.release = "aaaaaaaaaaaa"
         self.config = ""
         self.reads_logs = True
+        self.load = 0.5
         self.kill_in = None
         self.on_pause = None
         self.touched = []
@@ -286,7 +288,8 @@ class Site:
                 return {"failed": True, "msg": "The node has no launcher. [no_adapter]"}
             unit.direct_launcher(arguments["launcher"])
         if not state:
-            return {"changed": False, "changed_files": []}
+            report = {"start": {"load": self.load, "cores": 2}} if "timeout" in arguments else {}
+            return {"changed": False, "changed_files": [], **report}
 
         self.touched.append(name)
         was_enabled = unit.is_enabled

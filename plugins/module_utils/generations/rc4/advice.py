@@ -16,8 +16,10 @@ from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import flagged, of_nodes
 from ...operations.status.lost_members import outdated_inventory, removal, replacement
 from .ids import name_in
+from .lost_hosts import way_without
 from .node import Node
 from .seats import Seats
+from .stuck_nodes import are_founders_stuck
 
 ANEW = "site bootstraps the cluster, and restores the saved state."
 HALTED = (
@@ -25,6 +27,7 @@ HALTED = (
     " itself only if all hosts are up, and no application keeps data in the nodes. Otherwise "
 ) + ANEW
 FORMING = "The cluster waits to form, and needs every member for that. Waiting: %s."
+STUCK = "The cluster has not formed, because its nodes do not become ready: %s. site restarts them."
 HALTS = "The cluster has no majority, so %s will halt. Then " + ANEW
 REBOOTED = (
     "The host of %s is up, and its node does not run. It returns by itself within a minute, unless"
@@ -54,9 +57,11 @@ class Advice:
     ) -> list[Finding]:
         wrong = [reason for reason in look.reasons if reason.code in OF_SETUP]
         down, running = _down(look), [view.id for view in look.answering]
+        if lost := _lost_hosts(look, hosts_up):
+            sentence = way_without(lost, len(look.ids) - len(lost), is_down=True)
+            return [*wrong, flagged("lost_hosts", sentence, nodes=",".join(lost))]
         if self.is_halted(look):
-            silent = of_nodes("down", [node for node in down if node not in hosts_up], SILENT)
-            return [flagged("halted", HALTED), *(silent if hosts_up else ())]
+            return [flagged("halted", HALTED)]
         voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
         new = [node for node in look.ids if voters and node not in voters]
         gone = [node for node in down if node not in new]
@@ -69,7 +74,9 @@ class Advice:
             return [outdated, *wrong, *absent, *_unhealthy(look, new)]
         if not look.holds("majority"):
             whole = of_nodes("forming", running, FORMING)
-            if voters:
+            if are_founders_stuck(look):
+                whole = of_nodes("forming", running, STUCK)
+            elif voters:
                 whole = of_nodes("halting", [] if wrong or look.quorate else running, HALTS)
             return [*wrong, *whole, *absent] or _unhealthy(look, new)
         seats = [_of_absent(look, new)] if look.absent else of_nodes("not_added", new, NO_SEAT)
@@ -89,6 +96,14 @@ class Advice:
 
     def is_halted(self, look: Look) -> bool:
         return len(_down(look)) == len(look.ids)
+
+
+def _lost_hosts(look: Look, hosts_up: Collection[str]) -> list[str]:
+    """Name the silent hosts of a cluster that is down. Empty if no host is known to answer."""
+    may_have_majority = look.quorate or look.absent_running or look.refusing_key
+    if may_have_majority or not hosts_up:
+        return []
+    return [node for node in _down(look) if node not in (*hosts_up, *look.empty_hosts)]
 
 
 def _of_absent(look: Look, new: Sequence[str]) -> Finding:

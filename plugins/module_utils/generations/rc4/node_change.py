@@ -32,6 +32,7 @@ from .refusals import refusal
 from .resizing import disable_auto_heal, resize
 from .seats import Seats
 from .stop_check import is_retired_by_scale
+from .stuck_nodes import stuck_members
 
 
 class NodeChange:
@@ -160,7 +161,7 @@ class NodeChange:
         try:
             self.waited = settling.wait_for_seats(session, step.peers, len(founders), self.timeout)
         except AetherError as error:
-            text = f"{error.message} Is the network between them open? Then run the playbook again."
+            text = f"{error.message} Then run the playbook again, which restarts the founders."
             raise AetherError("not_formed", text, node=self.name) from error
         disable_auto_heal(session)
         return f"The cluster has formed with {', '.join(sorted(founders))}."
@@ -215,8 +216,9 @@ class NodeChange:
         return f"{self.name} is a member as {Seats(session.last).ids.get(self.name)}."
 
     def launch(self) -> None:
-        """A process that its launcher has started by itself is left alone, unless it restarts."""
-        if self.state == "started" and self.process.answers:
+        """A process that its launcher has started by itself is left alone, unless it is stuck."""
+        is_stuck = self.name in stuck_members(self.session.last)
+        if self.state == "started" and self.process.answers and not is_stuck:
             return
         self.done = self.process.end_and(self.service("restarted"))
         self.verify()

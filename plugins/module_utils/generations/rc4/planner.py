@@ -32,15 +32,19 @@ from ...cluster.situation import Situation
 from .ids import fresh_number, id_of, name_in
 from .launch_rules import FOUNDERS
 from .live_change import LiveChange, growth_steps
+from .lost_hosts import way_without
 from .node import Node
 from .refusals import refusal
 from .seats import Seats
+from .stuck_nodes import are_founders_stuck, stuck_members
 
 NO_HOST = (
     "The inventory has %d hosts for the cluster's %d seats. Add a host for %s, and run the playbook"
     " again."
 )
 DOWNTIME = "There is a downtime: every node stops, and with them every slice."
+HALTED = "The cluster is down: it has halted, or its hosts have lost their power."
+NOT_FORMED = "The cluster is down: its nodes run, but have not formed it. So they start again."
 # Verbs that also form a cluster of which no node runs.
 FORMING = ("start", "upgrade", "add", "remove", "full_restart")
 
@@ -132,13 +136,14 @@ class Planner:
     def refuse_while_halting(self) -> None:
         """Voters without a majority get it back, with all that they hold, or halt by themselves."""
         voting = [v.id for v in self.look.answering if v.id in v.core_nodes]
-        if voting:
+        if voting and not are_founders_stuck(self.look):
             refuse([refusal("in_between", ", ".join(voting), "the cluster has no majority")])
 
     # --- form anew
 
     def anew(self) -> Plan:
         want, names = self.want, self.staying
+        self.refuse_lost_hosts()
         if len(names) not in Node.SIZES:
             refuse([self.wrong_count()])
         is_whole = set(self.seats.seated) == set(names) and not self.seats.vacant
@@ -171,6 +176,21 @@ class Planner:
             anew=True,
         )
 
+    def refuse_lost_hosts(self) -> None:
+        """Refuse a forming that needs a member's silent host, with the command that omits it."""
+        want = self.want
+        members = {self.seats.name(node_id) for node_id in want.listed_ids}
+        silent = members.intersection(want.unreachable).difference(want.limited, self.cluster.lists)
+        lost = [name for name in self.staying if name in silent]
+        if not lost:
+            return
+        is_down = not (self.has_majority or self.is_unfinished)
+        sentence = way_without(lost, len(self.staying) - len(lost), is_down)
+        playbook = "recover" if is_down else "full_restart"
+        removed = ",".join(dict.fromkeys([*want.remove, *want.gone, *lost]))
+        play = f"{playbook} -e aether_remove={removed} -e aether_remove_dead=true"
+        refuse([Finding("unreachable", sentence, play=play)])
+
     def wrong_count(self) -> Finding:
         """Name the hosts, and the members that only the peer lists on them still have."""
         names = with_removed(self.staying, self.want)
@@ -186,9 +206,8 @@ class Planner:
         elif self.is_unfinished:
             first = DOWNTIME, "The saved state of the interrupted run is used."
         else:
-            down = "The cluster is down: it has halted, or its hosts have lost their power."
             first = (
-                down,
+                NOT_FORMED if self.look.answering and not self.want.recover else HALTED,
                 "The state comes from the keepers on the hosts, as they have saved it last.",
             )
         names = ", ".join(step.node for step in steps)
@@ -206,7 +225,8 @@ class Planner:
         seatless = [n for n in self.staying if n not in seats.seated or self.is_to_fence(n)]
         joiners = [name for name in seatless if name not in cluster.left_out]
         self.refuse_other_size(seatless)
-        ended = [name for name in joiners if not (self.is_to_fence(name) or name in want.hung)]
+        stopping = {*want.hung, *stuck_members(self.look)}
+        ended = [name for name in joiners if not (self.is_to_fence(name) or name in stopping)]
         refuse([finding for name in ended for finding in seats.still_running(name)])
         # Members first: the dead seats are theirs.
         voting = {seats.name(voter) for voter in seats.voters}

@@ -18,6 +18,7 @@ from ...operations.members.balancer import PlaceInBalancer
 from ...operations.members.whole_copies import members_to_cure, wait_for_copies
 from ...operations.session import Session
 from .member_process import MemberProcess
+from .readiness import why_unready
 from .seats import Seats
 
 # Seconds
@@ -44,8 +45,10 @@ def wait_for_seats(
 
     waited = session.wait(poll, timeout, longest_pause=SOON)
     if not waited.met:
-        text = f"After {waited.seconds:.0f} s: {waited.last} The node's journal says why."
-        raise AetherError("not_present", text)
+        seated = Seats(session.last).seated
+        causes = why_unready(session, [name for name in names if name not in seated])
+        causes = causes or "The leader's journal says why."
+        raise AetherError("not_present", f"After {waited.seconds:.0f} s: {waited.last} {causes}")
     return waited
 
 

@@ -26,7 +26,7 @@ from ...basics.waiting import wait_for
 from ..config.sections import settings_in
 from ..config.startup import placeholders
 from ..system.liveness import reacts
-from ..system.machine import read_text
+from ..system.machine import cores, read_text
 from ..system.ports import GOSSIP_OFFSET
 from ..system.process import Process, config_in, jar_in, management_port_in, processes
 from ..system.sockets import listening
@@ -207,6 +207,8 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
         },
         "lines": scrubbed(lines, secrets_of_node(unit)),
         "truncated": truncated,
+        "load": os.getloadavg()[0],
+        "cores": cores(),
         "command": without_secrets(command),
         "jar": jar,
         "sha256": digest,

@@ -202,10 +202,12 @@ def run(params: Options, session: Session) -> Data:
         restore=order.restore,
         anew=order.anew,
     )
+    lost = [] if session.check_mode else loss.closing_lines()
     data = {
         **_as_data(session, want, plan, scaled, hosts, began, loads),
         "generation": generation.name,
-        "remaining": [*remaining, *loss.closing_lines()],
+        "remaining": [*remaining, *lost],
+        "lost": " ".join(lost),
         "previous_release": previous_release(want.change, hosts, steps),
         "copies_jars": bool(drifted.copies),
         "moved": drifted.moved,

@@ -62,8 +62,16 @@ def member_refusals(
         causes = running_elsewhere(session, look, hosts, want, at_former_addresses)
         if causes:
             effects = OF_OLD_NODES
-    others = [refusal for refusal in refusals if refusal.code not in effects]
+    start = session.params["command"]
+    others = [_with_command(refusal, start) for refusal in refusals if refusal.code not in effects]
     return [*causes, *_with_advice(session, look, want, hosts, others), *twice]
+
+
+def _with_command(refusal: Finding, start: str) -> Finding:
+    """Add the command for the playbook that a refusal names. ``start``: of that command."""
+    if not refusal.play:
+        return refusal
+    return replace(refusal, commands=(command_for(refusal.play, start),))
 
 
 def hosts_for_ids(look: Look, want: Want, hosts: Sequence[Host]) -> list[Finding]:

@@ -71,7 +71,7 @@ def note(session: Session, path: str, phase: str | None, source: str) -> Data:
     # Without a majority nothing can change, and members hide their state.
     if phase == "stopping" and session.look().holds("majority"):
         gathered = Gathered.read(session, session.last, source, saved.read(path))
-        found = gathered.without_drift(gathered.difference).sentences()
+        found = gathered.changes_since_save()
         if found:
             text = (
                 "No node was stopped. The cluster changed after the save: %s."

@@ -38,6 +38,7 @@ from ...saving.blueprint_files import after_rollbacks, from_note, note_of, text_
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
+from ...saving.wanted_counts import with_wanted_counts
 from ...saving.wanted_state import idle_stand_ins, without_blueprints
 from ..applications.jars import LARGEST_DOWNLOAD, LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
@@ -109,7 +110,8 @@ class Gathered:
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
         shown, self.unreadable = ask_each(session, self.agreed.members, questions)
         found = {name: (entry["sha1"], entry["size"]) for name, entry in shown.items() if entry}
-        self.state = replace(self.agreed.state, artifacts=found)
+        wanted = with_wanted_counts(self.agreed.state, look, session.dialect.FLOOR)
+        self.state = replace(wanted, artifacts=found)
         self.difference = Difference()
         if before:
             on_disks = {("artifact", name) for name in self._not_uploaded(before.state)}
@@ -119,6 +121,16 @@ class Gathered:
     def without_drift(self, found: Difference) -> Difference:
         """Return the part of a difference that the autoscaler cannot have caused."""
         return found.without_counts() if self.session.dialect.FLOOR.counts_drift else found
+
+    def changes_since_save(self) -> list[str]:
+        """Say what people have changed since the state ``before`` was saved.
+
+        A saved JAR that the cluster's repository does not show is no change: it may come from a
+        disk that this task does not see, or the repository may not answer while a member is away.
+        """
+        found = self.without_drift(self.difference)
+        missing = [step for step in found.missing if step.kind != "artifact"]
+        return replace(found, missing=missing).sentences()
 
     def _leave_out_stand_ins(self, before: State) -> None:
         layout = self.look.layout
@@ -155,12 +167,16 @@ class Gathered:
         """The saved JARs that the cluster's repository need not have: the disks have them."""
         if self.session.disks or not before.artifacts or not self.told:
             return set(before.artifacts)
-        large = {a for a, (_sha1, size) in before.artifacts.items() if size >= LARGEST_UPLOAD}
+        not_taken = {
+            artifact
+            for artifact, (_sha1, size) in before.artifacts.items()
+            if size >= LARGEST_UPLOAD or self.session.dialect.upload_obstacle(artifact, False)
+        }
         if Jars(self.session, self.look).places[:1] != ["local"]:
-            return large
+            return not_taken
         # This task cannot see the disks, so only slices that run prove that they have a JAR.
         to_start = set(before.names()) - set(self.state.names())
-        return large | (set(before.artifacts) - to_start)
+        return not_taken | (set(before.artifacts) - to_start)
 
     def find_jars(self, previous: Saved | None = None) -> None:
         """Add the JARs on the hosts' disks to the state. A host that is out of reach is left out.

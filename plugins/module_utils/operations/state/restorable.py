@@ -37,15 +37,6 @@ def too_few_instances(state: State, api: Api) -> list[Finding]:
     return found
 
 
-def with_lowest_counts(state: State, api: Api) -> State:
-    """Raise the counts that no request may ask for. The autoscaler of rc4 sets such counts."""
-    if not state.counts:
-        return state
-    least = api.FLOOR.instances
-    counts = {name: count and max(count, least) for name, count in state.counts.items()}
-    return replace(state, counts=counts)
-
-
 def lost_overrides(state: State, api: Api) -> set[str]:
     """Configuration overrides for single nodes, where the release keeps none."""
     return {key for key in state.overrides if not api.keeps_overrides_for(node_of(key)[0])}

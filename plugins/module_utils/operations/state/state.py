@@ -43,6 +43,7 @@ from ...saving.difference import Difference, Step, absent, counts_after, overvie
 from ...saving.held_since import with_holds_of
 from ...saving.state import Kept, summary, with_counts_up_to
 from ...saving.tasks import Task
+from ...saving.wanted_counts import with_lowest_counts
 from ..applications.count_plan import count_members, plan_counts
 from ..applications.jars import Jars, unlisted_members
 from ..best_effort import best_effort
@@ -52,7 +53,7 @@ from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
 from .gathered import ALLOWABLE, Gathered, check, store
-from .restorable import lost_overrides, too_few_instances, with_lowest_counts
+from .restorable import lost_overrides, too_few_instances
 
 ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
@@ -108,7 +109,7 @@ def save(path: str, params: Options, session: Session) -> Data:
     with failing_with(result):
         if not now.told:
             raise AetherError("no_member_answers", "Nothing was saved: %s" % shown)
-        differs = "; ".join(now.without_drift(now.difference).sentences())
+        differs = "; ".join(now.changes_since_save())
         if before and differs:
             text = (
                 "'%s' has another state, saved at %s, and is not overwritten. Give a new directory."
@@ -210,7 +211,7 @@ class Restore:
         most = max(0, params["max_instances"])
         fitted = with_held_up_to(found.state, most, session.dialect.FLOOR.holds_counts)
         fitted = with_counts_up_to(fitted, most) if most else fitted
-        found = replace(found, state=with_lowest_counts(fitted, session.dialect))
+        found = replace(found, state=with_lowest_counts(fitted, session.dialect.FLOOR))
         # What the user gives is not lost.
         lost = tuple(name for name in found.left_out if name not in params["overrides"])
         self.of_nodes = sorted(lost_overrides(found.state, session.dialect))

@@ -29,6 +29,7 @@ OTHER_MEMBERS = {
 }
 # The code of a finding -> the codes that must be fixed first, because its playbook would refuse.
 CAUSES = {
+    "down": {"no_adapter"},
     "former_address": {"not_replaced"},
     "former_addresses": {"not_replaced"},
     "firewall": {*OTHER_MEMBERS, "former_addresses"},

@@ -17,6 +17,7 @@ from aether.operations.state.gathered import Gathered, store
 from aether.saving import keeping
 from aether.saving.shelf import clock
 from aether.saving.state import digest
+from aether.saving.wanted_counts import capped_slices
 
 from .host import Host, log
 
@@ -52,7 +53,7 @@ class SavedState:
             clock() - self._shown[1],
             gathered.defaults,
             is_locked(self.host.config.lock),
-            self.host.lowered_slices(),
+            self.host.lowered_slices() | capped_slices(look, session.dialect.FLOOR),
         )
         keepers = self.host.all_keepers(look)
         verdict = keeping.consider(seen, self.shelf, keepers, clock(), time.time())
