@@ -20,7 +20,7 @@ from ansible import context
 
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.basics.limits import MEMBERS
+from ...module_utils.basics.limits import MEMBERS, NAME_LENGTH
 from ...module_utils.basics.names import LOOPBACK, is_host, is_node_id
 from ..plain import plain
 from ..run_state import HostResults
@@ -258,7 +258,9 @@ def wrong_members(found: Sequence[Member]) -> dict[str, str]:
     are_apart = not all(LOOPBACK.fullmatch(member["address"]) for member in found)
     for member in found:
         address, text = member["address"], ""
-        if not is_node_id(member["id"]):
+        if len(member["id"]) > NAME_LENGTH.most:
+            text = f"aether_node_id of %(host)s {NAME_LENGTH.exceeded}"
+        elif not is_node_id(member["id"]):
             text = "aether_node_id of %(host)s is '%(id)s'. Use letters, digits, '.', '_' and '-'"
         elif ":" in address or not is_host(address):
             text = (

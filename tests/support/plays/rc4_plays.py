@@ -50,7 +50,9 @@ def environment_of(unit):
 @cache
 def _environment_on(host):
     step = {"node": "n", "api": "rc4", "entries": [f"n:{host}:8090"]}
-    return environment_of(NodeFiles({}, MemberStep.from_data(step)).unit())
+    variables = environment_of(NodeFiles({}, MemberStep.from_data(step)).unit())
+    # These hosts have no files, so the world gives the secret and the keys as variables.
+    return {name: value for name, value in variables.items() if not name.endswith("_FILE")}
 
 
 class Killed(BaseException):

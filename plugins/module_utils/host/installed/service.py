@@ -32,6 +32,7 @@ from ..system.process import Process, config_in, jar_in, management_port_in, pro
 from ..system.sockets import listening
 from ..system.systemd import read_environment, read_options
 from ..system.unit import Unit, UnitFiles, main_process, properties
+from .key_files import with_key_files
 from .running import SECRET_OPTIONS, without_secrets
 
 HEAD = 128 * 1024  # bytes
@@ -164,10 +165,11 @@ def _secret_settings(settings: Iterable[tuple[str, str]]) -> list[str]:
 def secrets_of_node(unit: Unit) -> set[str]:
     """Those of the node's process. If it has ended, those of the files that it starts with."""
     command = command_of(unit)
-    files = UnitFiles({"": read_text(unit["FragmentPath"])}).environment_files()
-    written = read_environment("\n".join(map(read_text, files)))
+    files = UnitFiles({"": read_text(unit["FragmentPath"])})
+    lines = [*files.values("Environment"), *map(read_text, files.environment_files())]
+    written = with_key_files(read_environment("\n".join(lines)))
     found = secrets(read_text(config_in(command)), written, [*command, *_in_files(command)])
-    return found | secrets("", main_process(unit).environment)
+    return found | secrets("", with_key_files(main_process(unit).environment))
 
 
 def _in_files(command: Sequence[str]) -> list[str]:

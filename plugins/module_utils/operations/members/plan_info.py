@@ -49,6 +49,7 @@ from .hosts import (
 from .hung_nodes import safe_to_stop, stopped_first
 from .later_refusals import refused_later
 from .lost_data import data_lost_by
+from .new_access import changes_for_clients
 from .old_member import after_its_stop, its_stop, with_next_leader
 from .old_nodes import running_elsewhere
 from .other_releases import later_releases, other_releases
@@ -191,6 +192,7 @@ def run(params: Options, session: Session) -> Data:
     remaining += rollback_notes(want.change, hosts) if steps else []
     has_only_drift = not steps and (drifted.copies or drifted.remaining or counts.last)
     changes = [*changed_jars(steps), *drifted.applied, *counts.lines(steps)]
+    changes += changes_for_clients(session, look, order, hosts)
     plan = Plan(
         want.change,
         steps=() if refusals else steps,

@@ -93,6 +93,7 @@ def test_a_member_whose_host_has_no_tls_yet_never_gets_the_new_key(start, keys):
     assert keys == [admin_key(PREVIOUS)]
 
 
+@pytest.mark.processes  # the virtual clock would end the handshake with another error
 def test_a_handshake_without_an_answer_is_a_hang():
     with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(EndpointTrouble) as raised:
         ask("https", silent.getsockname()[1])

@@ -166,14 +166,13 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
             "members": ["n1", "n2"],
             "retired": ["n9"],
             "api": "auto",
-            "ca_path": "",
+            "ca_path": "/etc/aether-monitoring/ca.pem",
             "client_cert": "",
             "client_key": "/etc/aether-monitoring/client.key",
         },
     }
     assert secrets == [
         'AETHER_API_KEY="a \\"key\\" \\\\ of ours"',
-        'AETHER_CLUSTER_SECRET="sesame-of-the-cluster"',
         r'AETHER_PROBE="{\"headers\": {\"A\": \"42\"}, \"path\": \"/cart\"}"',
     ]
     assert "- 127.0.0.1:9185\n" in run[0]["ours"]["configuration"]

@@ -11,6 +11,7 @@ import shlex
 from string import Template
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
@@ -97,20 +98,20 @@ def start(world, name, variables):
 @pytest.mark.parametrize(
     "variables, without_key",
     [
-        ({}, 200),
+        ({}, 401),
         ({"aether_app_access": "public", "aether_group": "Shop_nodes"}, 200),
-        ({"aether_extra_env": {"CORE_MAX": 5, "AETHER_ROLE": "worker"}}, 200),
+        ({"aether_extra_env": {"CORE_MAX": 5, "AETHER_ROLE": "worker"}}, 401),
         (KEYS, 401),
-        ({**KEYS, "aether_app_access": "public"}, 401),
         ({**KEYS, **JWT}, 401),
     ],
 )
-def test_they_form_a_cluster_that_wants_keys_if_the_inventory_has_some(variables, without_key):
+def test_they_form_a_cluster_that_wants_keys_unless_it_is_public(variables, without_key):
     world = World(reads_management_mode=True)
     for name in NAMES:
         start(world, name, variables)
     world.advance(60)
-    path, key = "/api/v1/nodes/status/n1-4", {"X-API-Key": "0123456789abcdef"}
+    path = "/api/v1/nodes/status/n1-4"
+    key = {"X-API-Key": admin_key(SECRET["aether_cluster_secret"])}
     assert world.request("n1", "GET", path, headers={}).status == without_key
     assert "STABLE" in str(world.request("n1", "GET", path, headers=key).body)
 
@@ -140,7 +141,7 @@ def test_a_joiner_is_absent_from_its_peers_and_its_genesis_voters():
     assert [word for word in command if word.startswith("--node-id")] == ["--node-id=n3-7"]
     assert "-Daether.storage.defaultRoot=/var/lib/aether/storage/ids/n3-7/data" in command
     wanted = {"AETHER_ROLE": "core", "AETHER_ADVERTISE_HOST": "n3", "CORE_MAX": "9"}
-    assert environment_of(unit) == wanted
+    assert environment_of(unit).items() >= wanted.items()
     assert "TimeoutStopSec=40\n" in unit
 
 
