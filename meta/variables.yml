@@ -229,6 +229,11 @@ support_bundle:
     type: int
     default: 2000
     description: How many lines from the end of each journal go into a support bundle.
+  aether_bundle_timeout:
+    type: int
+    default: 120
+    version_added: 0.16.0
+    description: Seconds that a slow host gets for each of the two tasks of a support bundle.
 authority:
   aether_access_dir:
     type: path

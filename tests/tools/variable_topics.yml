@@ -312,6 +312,7 @@
     - aether_bundle
     - aether_bundle_dir
     - aether_bundle_lines
+    - aether_bundle_timeout
     - aether_artifacts_dir
     - aether_rehearsal_java_options
 
