@@ -288,6 +288,27 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherCopiesMissing",alertstate="firing"})', eval_time: 4m15s, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: 'count(ALERTS{alertname="AetherCopiesMissing",alertstate="firing"})', eval_time: 5m, exp_samples: []}
 
+  - name: A partition stays without an owner, and another one soon has a new one
+    interval: 15s
+    input_series:
+      - {series: 'aether_data_finding{cluster="shop",code="data_not_served",node="n1"}', values: '1+0x10 stale'}
+      - {series: 'aether_data_finding{cluster="shop",code="data_not_served",node="n2"}', values: '1+0x4 stale'}
+      - {series: 'aether_data_finding{cluster="shop",code="copy_missing",node="n3"}', values: '1+0x16'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherPartitionNotServed",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherPartitionNotServed",alertstate="firing"})', eval_time: 2m30s, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherPartitionNotServed",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+
+  - name: Two members raise the same warning, and take it back
+    interval: 15s
+    input_series:
+      - {series: 'aether_operator_warning{cluster="shop",code="backup-config-missing",node="n1"}', values: '1+0x10 stale'}
+      - {series: 'aether_operator_warning{cluster="shop",code="backup-config-missing",node="n2"}', values: '1+0x10 stale'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherCriticalWarning",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherCriticalWarning",alertstate="firing"})', eval_time: 2m30s, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherCriticalWarning",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+
   - name: A busy node
     interval: 15s
     input_series:
@@ -323,7 +344,8 @@ tests:
     input_series:
       - {series: 'aether_slice_wanted_instances{cluster="shop",artifact="org.example:cart:1.0.0"}', values: '3 4+0x30'}
       - {series: 'aether_slice_wanted_instances{cluster="shop",artifact="org.example:pay:1.0.0"}', values: '3+0x30'}
-      - {series: 'aether_cluster_on_duty_members{cluster="shop"}', values: '3+0x21 4+0x9'}
+      - {series: 'aether_cluster_members{cluster="shop"}', values: '3+0x21 4+0x9'}
+      - {series: 'aether_cluster_on_duty_members{cluster="shop"}', values: '2+0x30'}
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="AetherMoreSlicesThanNodes",alertstate="firing"})', eval_time: 5m10s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherMoreSlicesThanNodes",alertstate="firing"})', eval_time: 5m15s, exp_samples: [{labels: '{}', value: 1}]}

@@ -18,21 +18,31 @@ FEWEST_CALLS = 5  # for a latency that is compared with another
 
 @dataclass(frozen=True)
 class Calls:
-    """Finished calls of a slice, and the seconds that they took together."""
+    """Finished calls of a slice, and the seconds that they took together.
+
+    ``untimed``: those of them whose duration Aether has not measured (docs/product-rc4.md 8).
+    """
 
     count: int = 0
     seconds: float = 0.0
+    untimed: int = 0
 
     def __add__(self, other: Calls) -> Calls:
-        return Calls(self.count + other.count, self.seconds + other.seconds)
+        untimed = self.untimed + other.untimed
+        return Calls(self.count + other.count, self.seconds + other.seconds, untimed)
 
     def __sub__(self, other: Calls) -> Calls:
-        return Calls(self.count - other.count, self.seconds - other.seconds)
+        untimed = self.untimed - other.untimed
+        return Calls(self.count - other.count, self.seconds - other.seconds, untimed)
+
+    @property
+    def timed(self) -> int:
+        return self.count - self.untimed
 
     @property
     def latency(self) -> float | None:
-        """The mean seconds of a call. Without calls there is none."""
-        return max(self.seconds, 0.0) / self.count if self.count else None
+        """The mean seconds of a call. Without timed calls there is none."""
+        return max(self.seconds, 0.0) / self.timed if self.timed > 0 else None
 
 
 @dataclass(frozen=True)
@@ -116,7 +126,7 @@ def combined(periods: Sequence[Usage | None], cpu_limit: float | None = None) ->
 
 def typical_latency(periods: Sequence[Calls]) -> float | None:
     """Take the median of the periods' means, which a single pause does not move."""
-    if sum(calls.count for calls in periods) < FEWEST_CALLS:
+    if sum(calls.timed for calls in periods) < FEWEST_CALLS:
         return None
     return median(calls.latency for calls in periods if calls.latency is not None)
 

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import re
 import time
+from collections import Counter
+from collections.abc import Mapping
 
 from ...cluster.counters import Calls, Counters
 from ..client import MAX_ANSWER, Client, Endpoint
@@ -23,6 +25,8 @@ LONGEST_TEXT = 4 * MAX_ANSWER
 POOL = re.compile(rb"^jvm_memory_used_bytes\{([^}\n]*)\} (\S{1,40})", re.MULTILINE)
 FOR_NEW_OBJECTS = re.compile(rb"Eden|Young")
 
+Method = tuple[str, str]  # an artifact, and the name of one of its methods
+
 
 class CounterReads:
     HAS_COUNTERS = True
@@ -31,26 +35,38 @@ class CounterReads:
 
     def read_counters(self, client: Client, endpoint: Endpoint) -> Counters:
         """Read the member's own counters. Raises EndpointTrouble."""
+        # First, so that a call between the two reads does not count as untimed.
+        executions = self.executions(client, endpoint)
         text = client.read(endpoint, self.PROMETHEUS, retries=0, most=LONGEST_TEXT).data
         read_at = time.monotonic()
         invocations = read(client, endpoint, self.INVOCATIONS, retries=0)
         cpu_time = _sample(text, b"process_cpu_time_ns_total")
         return Counters(
             at=read_at,
-            calls=_calls_by_slice(invocations),
+            calls=calls_by_slice(invocations, executions),
             cpu_seconds=None if cpu_time is None else cpu_time / NANOSECONDS,
             cores=_sample(text, b"system_cpu_count") or None,
             live_heap=_live_heap(text),
         )
 
+    def executions(self, client: Client, endpoint: Endpoint) -> Mapping[Method, int]:
+        """Read a second count of each method's calls, where the timed calls are not all."""
+        return {}
 
-def _calls_by_slice(invocations: Fields) -> dict[str, Calls]:
+
+def calls_by_slice(invocations: Fields, executions: Mapping[Method, int]) -> dict[str, Calls]:
+    """Add up the calls of each slice. Each count of a method misses some, so the higher counts."""
     calls: dict[str, Calls] = {}
+    untimed = Counter(executions)
     for method in invocations.objects("snapshots", MOST_METHODS):
         artifact = method.artifact("artifact")
         count = method.whole("count") or 0
         seconds = (method.get("totalDurationNs", COUNTER) or 0) / NANOSECONDS
         calls[artifact] = calls.get(artifact, Calls()) + Calls(count, seconds)
+        untimed[artifact, method.text("method")] -= count
+    for (artifact, _name), more in untimed.items():
+        if more > 0:
+            calls[artifact] = calls.get(artifact, Calls()) + Calls(more, untimed=more)
     return calls
 
 

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 
 from ...basics.times import utc
 from ...cluster.failures import APPLIED, AUTOSCALED, DELETED, FAILED, KINDS, Event, short_reason
+from ...cluster.operator_warnings import OperatorWarning
 from ..client import Client, Endpoint, EndpointTrouble
 from ..reading import (
     Entries,
@@ -61,6 +62,10 @@ class Events:
                 return []
 
         return [event for told in client.ask_all(ask, endpoints) for event in told]
+
+    def operator_warnings(self, client: Client, endpoint: Endpoint) -> list[OperatorWarning]:
+        """Read the warnings of all members, the oldest first. Raises EndpointTrouble."""
+        return []
 
     def removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
         """Why blueprints are gone, where the events may not tell. ``ids``: that were there."""

@@ -28,6 +28,7 @@ class Settings:
     LEVELS: str
     CONFIG: str
     NODE_CONFIG: str  # overrides for one node
+    UNSET_NOTE = ""  # begins the names of the notes of operations/state/unset_overrides.py
     HAS_NODE_OVERRIDES = True  # they last, and can be read
 
     def change_nothing(self) -> Write:

@@ -11,11 +11,14 @@ Answers name processes, and leave this file with the names of members.
 from __future__ import annotations
 
 import json
+import re
+from collections import Counter
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from ...api.client import Client, Endpoint, EndpointTrouble, Write
+from ...api.management.counters import COUNTER, Method
 from ...api.reading import (
     ARTIFACT,
     FLAG,
@@ -30,8 +33,10 @@ from ...api.reading import (
     read_list,
 )
 from ...basics.errors import Data
+from ...basics.names import is_artifact
 from ...basics.times import seconds_of, utc
 from ...cluster.model import ACTIVE, DRAINING, ON_DUTY, Processes, View
+from ...cluster.operator_warnings import OperatorWarning
 from ...cluster.routes import MemberRoutes, RouteTable
 from .applications import Applications
 from .handlers import Handlers
@@ -45,6 +50,7 @@ HEARD = ("Member", "Departing")  # states in a node's membership
 MOST_EVENTS = 10_000
 SECONDS = len("2026-01-31T12:00:00")
 COUNTER_BITS = 16  # of an event's time, below the milliseconds
+EXECUTIONS = re.compile(r"exec\|([^|]+)\|([^|]+)\|(?:ok|defect)")
 
 
 class Rc4(Applications, Handlers):
@@ -68,6 +74,7 @@ class Rc4(Applications, Handlers):
     LEVELS = "/api/v1/logging/levels"
     CONFIG = "/api/v1/config"
     NODE_CONFIG = "/api/v1/config/nodes"
+    UNSET_NOTE = "aether-unset."
 
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
         """Without its own id in the path, a node forwards the request to the leader."""
@@ -243,6 +250,20 @@ class Rc4(Applications, Handlers):
     def read_load(self, client: Client, endpoint: Endpoint) -> Data:
         return _named(client, super().read_load(client, endpoint))
 
+    def executions(self, client: Client, endpoint: Endpoint) -> Counter[Method]:
+        """Only these counts have the local requests to a route with a parameter in its path."""
+        own = read(client, endpoint, "/health/live", accept=(200, 503), retries=0).node("nodeId")
+        values = read(client, endpoint, self.METRICS, retries=0).inner("load").inner(own)
+        counts: Counter[Method] = Counter()
+        for key in filter(None, map(EXECUTIONS.fullmatch, values.plain)):
+            if is_artifact(key[1]):
+                counts[key[1], key[2]] += int(values.need(key[0], COUNTER))
+        return counts
+
+    def operator_warnings(self, client: Client, endpoint: Endpoint) -> list[OperatorWarning]:
+        events, _is_shortened = self._recent_events(client, endpoint)
+        return [_warning(event) for event in events if event.text("type") == "OPERATOR_WARNING"]
+
     def alerts(self, client: Client, endpoint: Endpoint) -> Data:
         found = read(client, endpoint, "/api/v1/alerts")
         return {name: [a.shown() for a in found.objects(name)] for name in ("active", "history")}
@@ -259,6 +280,18 @@ class Rc4(Applications, Handlers):
             if details.text("nodeId"):
                 details.plain["nodeId"] = _name(client, details.node("nodeId"))
         return [event for event in found if event.text("timestamp") > since]
+
+
+def _warning(event: Fields) -> OperatorWarning:
+    details = event.inner("details")
+    return OperatorWarning(
+        code=details.sentence("code"),
+        subject=details.sentence("subject"),
+        member=details.text("nodeId"),
+        node_id=event.inner("at").inner("nodeId").text("id"),
+        summary=event.sentence("summary"),
+        is_critical=event.text("severity") == "CRITICAL",
+    )
 
 
 def _name(client: Client, node_id: str) -> str:

@@ -13,6 +13,7 @@ from aether.api.endpoints import Endpoint, parse_endpoints
 from aether.basics.errors import AetherError
 from aether.cluster.look import Look
 from aether.cluster.model import View
+from aether.generations.rc4.ids import name_in
 
 
 class Addresses:
@@ -21,8 +22,7 @@ class Addresses:
     def __init__(self, configured: Sequence[Endpoint]):
         self._configured = {str(endpoint.name): endpoint for endpoint in configured}
         self._current = dict(self._configured)
-        # When each member had gone on duty, as of its last answer.
-        self._on_duty_at: dict[str, float | None] = {}
+        self._starts: dict[str, object] = {}  # of each member, as of its last answer
 
     @property
     def endpoints(self) -> tuple[Endpoint, ...]:
@@ -36,7 +36,7 @@ class Addresses:
         """
         answering = {view.id: view for view in views if view.answers and view.node_id == view.name}
         for node, view in answering.items():
-            self._on_duty_at[node] = view.lifecycle_at.get(node)
+            self._starts[node] = view.processes.own if view.processes else _start_of(node, view)
         chosen = {**self._configured, **{n: e for n, e in self._current.items() if n in listed}}
         for endpoint in self._usable(told):
             node = str(endpoint.name)
@@ -54,14 +54,14 @@ class Addresses:
         return {node for node in silent if node in replaced or self._is_unknown(look, node)}
 
     def _is_unknown(self, look: Look, node: str) -> bool:
-        if node not in self._on_duty_at:
+        if node not in self._starts:
             return node not in self._configured
         view = look.view(node)
         if view and view.trouble and view.trouble.kind != "down":
             return False
         # It has started since its last answer, and not at this address: its host was replaced.
-        starts = {other.lifecycle_at.get(node) for other in look.views_with_state} - {None}
-        return bool(starts) and self._on_duty_at[node] not in starts
+        starts = {_start_of(node, other) for other in look.views_with_state} - {None}
+        return bool(starts) and self._starts[node] not in starts
 
     def _usable(self, texts: Iterable[str]) -> list[Endpoint]:
         """The key goes to these addresses, so keepers cannot turn TLS off."""
@@ -71,3 +71,10 @@ class Addresses:
             with suppress(AetherError):
                 endpoints += parse_endpoints([text])
         return [each for each in endpoints if each.name and each.url.partition(":")[0] in schemes]
+
+
+def _start_of(node: str, view: View) -> object:
+    """Return what changes with each start of a member: its id, or when it went on duty."""
+    if view.processes is None:
+        return view.lifecycle_at.get(node)
+    return next((each for each in view.processes.live if name_in(each) == node), None)

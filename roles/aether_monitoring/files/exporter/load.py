@@ -51,6 +51,7 @@ def of_counters(
     for artifact, calls in {**uncalled, **counters.calls}.items():
         labels = (view.id, artifact, artifact.rpartition(":")[0])
         yield "aether_slice_calls_total", calls.count, *labels
+        yield "aether_slice_timed_calls_total", calls.timed, *labels
         yield "aether_slice_call_seconds_total", calls.seconds, *labels
 
 

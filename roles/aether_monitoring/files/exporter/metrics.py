@@ -69,6 +69,7 @@ BY_LABELS = {
     "code node": {
         "aether_cluster_finding": "1 for each finding, with the codes of aether_quorum_check",
         "aether_data_finding": "1 for each reason why a partition is not served or lacks a copy",
+        "aether_operator_warning": "1 for each open critical warning of Aether itself",
     },
     "artifact": {
         "aether_slice_wanted_instances": "Wanted instances of a slice",
@@ -91,7 +92,8 @@ METRICS = {
 OF_CALLS = ("node", "artifact", "slice")
 COUNTERS = {
     "aether_slice_calls_total": ("Calls that a slice has served on the member", OF_CALLS),
-    "aether_slice_call_seconds_total": ("Time that these calls took together", OF_CALLS),
+    "aether_slice_timed_calls_total": ("Those of them that Aether has timed", OF_CALLS),
+    "aether_slice_call_seconds_total": ("Time that the timed calls took together", OF_CALLS),
     "aether_member_restarts_total": ("Restarts of the node that no playbook made", ("node",)),
     "aether_cpu_seconds_total": ("Processor time of the node", ("node",)),
     "aether_exporter_observations_total": ("Looks at the cluster since the exporter started", ()),

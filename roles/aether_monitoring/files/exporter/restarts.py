@@ -7,9 +7,12 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from aether.basics.release import RC4
 from aether.cluster.look import Look
+from aether.saving.versions import Report
 
 from .roster import KeepersWord
 
@@ -34,11 +37,32 @@ class Process:
 
 
 class Restarts:
-    """``counts``: by member, since the exporter started."""
+    """Counts twice: a poll misses a process that ends before it answers, and keepers may lack."""
 
     def __init__(self) -> None:
-        self.counts: Counter[str] = Counter()
+        self._of_processes: Counter[str] = Counter()
+        self._of_services: Counter[str] = Counter()
         self._processes: dict[str, Process] = {}
+        self._runs: dict[str, str] = {}  # systemd's id of each service's last start
+        self._planned: set[str] = set()  # a playbook has held the lock since that was told
+
+    @property
+    def counts(self) -> Counter[str]:
+        """The higher count of each member, since the exporter started."""
+        return self._of_processes | self._of_services
+
+    def follow_services(self, reports: Mapping[str, Report], keepers: KeepersWord) -> None:
+        """Take in the starts of the nodes' services, as the keepers of one poll tell them."""
+        if keepers.is_locked:
+            self._planned.update(self._runs, reports)
+        for node, report in reports.items():
+            if report.generation != RC4 or not report.run:
+                continue
+            has_restarted = self._runs.get(node, report.run) != report.run
+            self._of_services[node] += has_restarted and node not in self._planned
+            self._runs[node] = report.run
+            if not keepers.is_locked:
+                self._planned.discard(node)
 
     def follow(self, look: Look, keepers: KeepersWord, now: float) -> None:
         """Take in one poll that began at ``now``."""
@@ -53,7 +77,7 @@ class Restarts:
             is_in_sync = look.members[view.id].in_sync
             previous = self._processes.get(view.id)
             if previous and previous.has_ended(node_id, uptime, now):
-                self.counts[view.id] += _is_unplanned(previous, keepers)
+                self._of_processes[view.id] += _is_unplanned(previous, keepers)
             elif previous:
                 is_in_sync = is_in_sync or previous.was_in_sync
             self._processes[view.id] = Process(uptime, now, is_in_sync, keepers.is_locked, node_id)

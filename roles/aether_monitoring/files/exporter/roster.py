@@ -86,7 +86,7 @@ class Roster:
         answering = [view for view in views if view.answers and view.node_id == view.name]
         deciding = list(filter(_has_quorum, answering))
         present = {view.id for view in answering} | named_by_most(v.peers for v in deciding)
-        if deciding:
+        if deciding and all(map(_names_each_member, deciding)):
             # A playbook stops a new node again if its step fails.
             self._follow_lists(
                 deciding, {*keepers.members, *(() if keepers.is_locked else present)}
@@ -116,6 +116,11 @@ def _has_quorum(view: View) -> bool:
     """Only such a member's list counts. A node that runs by mistake must not remove the others."""
     size = len(view.core_nodes)
     return bool(size) and view.ready and len(view.peers) >= majority(size)
+
+
+def _names_each_member(view: View) -> bool:
+    """A node that returns may take another dead member's seat. That member has not left."""
+    return view.processes is None or len(view.core_nodes) == view.cluster_size
 
 
 def with_hearsay(look: Look, unasked: Collection[str]) -> Look:

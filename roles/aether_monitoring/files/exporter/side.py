@@ -27,8 +27,10 @@ from aether.cluster.answers import Answered
 from aether.cluster.failures import Event
 from aether.cluster.look import Look
 from aether.cluster.model import Trouble, View
+from aether.cluster.operator_warnings import OperatorWarning
 from aether.cluster.routes import MemberRoutes, routing_of
 from aether.cluster.standby import prevailing
+from aether.generations.rc4.ids import name_in
 from aether.generations.session import Session
 from aether.operations.routes import with_delivery
 from aether.saving.keepers import ask_keepers
@@ -37,7 +39,16 @@ from .addresses import Addresses
 from .load import Meter, of_counters, of_gauges
 from .restarts import Restarts
 from .roster import KeepersWord, Roster, with_hearsay
-from .values import Samples, of_certificate, of_copies, of_keepers, of_look, of_probe, of_routing
+from .values import (
+    Samples,
+    of_certificate,
+    of_copies,
+    of_keepers,
+    of_look,
+    of_probe,
+    of_routing,
+    of_warnings,
+)
 
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
@@ -82,6 +93,7 @@ class Side:
         self._restarts = Restarts()
         self._cpu_limits: dict[str, float | None] = {}
         self._logged: dict[str, str] = {}
+        self._names: set[str] = set()  # of the members in the ids of processes
         self._connect()
         self._addresses = Addresses(self.session.endpoints)
         self._roster = Roster(self.session.members, self.session.retired)
@@ -89,6 +101,7 @@ class Side:
     def _connect(self, **changed_options: Any) -> None:
         """A connection that cannot write. Raises AetherError for wrong options."""
         self.session = Session({**self._options, **changed_options}, check_mode=True)
+        self.session.client.names.update(self._names)
         self._born = time.monotonic()
 
     def observe(self) -> Observation:
@@ -111,6 +124,7 @@ class Side:
         began = time.monotonic()
         samples, troubles = Samples(), {}
         events: list[Event] = []
+        warnings: list[OperatorWarning] = []
         routes: dict[str, MemberRoutes] = {}
 
         def ask(endpoint: Endpoint) -> View:
@@ -128,6 +142,8 @@ class Side:
                         events.extend(dialect.slice_events(client, endpoint))
                     if dialect.TOPOLOGY and view.targets:
                         routes[view.id] = dialect.member_routes(client, endpoint)
+                    if dialect.SHOWS_STATE and view.leader == view.id:
+                        warnings.extend(dialect.operator_warnings(client, endpoint))
                 except EndpointTrouble as error:
                     trouble = error.trouble
                 samples.append(("aether_member_answer_seconds", time.monotonic() - start, view.id))
@@ -142,6 +158,7 @@ class Side:
             views = client.ask_all(ask)
         reports = keepers.result() if keepers else {}
         keepers_word = KeepersWord.of(reports.values())
+        self._learn_names(views)
         asked, look = self._follow_members(views, keepers_word)
         members, leader = look.members, look.leader
         reports = {node: report for node, report in reports.items() if node in members}
@@ -153,7 +170,9 @@ class Side:
         self._report(troubles)
         samples = [sample for sample in samples if sample[2] in members]
         samples += of_look(look, events, heard)
+        samples += of_warnings(asked, warnings)
         self._restarts.follow(asked, keepers_word, began)
+        self._restarts.follow_services(reports, keepers_word)
         counts = self._restarts.counts
         samples += [("aether_member_restarts_total", counts[node], node) for node in members]
         if keepers_word.members:
@@ -184,8 +203,15 @@ class Side:
         # A member that hangs uses up the time of the poll, and has an alert of its own.
         is_late = any(view.trouble and view.trouble.kind == "hanging" for view in asked.views)
         if asked.holds("majority") and not is_late:
-            samples += of_copies(session.generation.members.data_findings(session, asked, ()))
+            findings = session.generation.members.data_findings(session, asked, ())
+            samples += of_copies(findings, heard)
         return Observation(samples, note, look.have)
+
+    def _learn_names(self, views: Sequence[View]) -> None:
+        """Take n4-7 for a process of n4 from now on, also if the configuration lacks n4."""
+        for processes in filter(None, (view.processes for view in views)):
+            self._names.update(map(name_in, (*processes.live, *processes.voters)))
+        self.session.client.names.update(self._names)
 
     def _follow_members(self, views: Sequence[View], keepers: KeepersWord) -> tuple[Look, Look]:
         """Find out who the members are now. Returns their own answers, and those with hearsay."""

@@ -16,6 +16,7 @@ from aether.basics.times import seconds_of
 from aether.cluster.answers import Answered
 from aether.cluster.failures import Event, removed_by_product
 from aether.cluster.look import Look
+from aether.cluster.operator_warnings import OperatorWarning, open_warnings
 from aether.cluster.routes import Routing
 from aether.saving.keepers import Report
 
@@ -80,8 +81,15 @@ def of_look(look: Look, events: Sequence[Event], heard: Collection[str]) -> Iter
         yield "aether_blueprint_removed", 1, blueprint
 
 
-def of_copies(findings: Sequence[Finding]) -> Iterator[Sample]:
-    """Copies that cannot be read count as not whole."""
+def of_warnings(look: Look, warnings: Sequence[OperatorWarning]) -> Iterator[Sample]:
+    raised = {(each.code, each.member) for each in open_warnings(warnings, look.witness)}
+    for code, node in sorted(raised):
+        yield "aether_operator_warning", 1, code, node
+
+
+def of_copies(of_all: Sequence[Finding], heard: Collection[str]) -> Iterator[Sample]:
+    """Copies that cannot be read count as not whole, unless their member is only ``heard`` of."""
+    findings = [finding for finding in of_all if finding.node not in heard]
     yield "aether_cluster_data_whole", not findings
     for code, node in sorted({(finding.code, finding.node or "") for finding in findings}):
         yield "aether_data_finding", 1, code, node

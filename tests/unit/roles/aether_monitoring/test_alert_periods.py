@@ -82,7 +82,7 @@ class Polls:
     def _count(self, node, latency):
         growth = {
             "aether_cpu_seconds_total": 1,
-            f"aether_slice_calls_total {CALLS}": 10,
+            f"aether_slice_timed_calls_total {CALLS}": 10,
             f"aether_slice_call_seconds_total {CALLS}": 10 * latency,
         }
         counters = self.counters[node]
@@ -356,3 +356,35 @@ def test_silent_keeper_of_a_running_member_is_reported(check, locked):
     polls = Polls()
     polls.add(23, n3={"aether_keeper_up": 0}, cluster={"aether_cluster_locked": locked})
     check(polls, ["AetherStateNotSaved"])
+
+
+RC4_WITHOUT_A_MEMBER = {"aether_cluster_halted": 0, "aether_cluster_data_whole": 0}
+RC4_CHANGING = {**RC4_WITHOUT_A_MEMBER, "aether_cluster_locked": 1}
+
+
+def test_slow_reboots_of_rc4_raise_nothing(check):
+    """No poll meets a moment at which all copies and instances are there."""
+    polls = Polls()
+    polls.add()
+    for node in NODES:
+        not_served = f'aether_data_finding code="data_not_served" node="{node}"'
+        ended = {**RC4_CHANGING, f'aether_member_ended node="{node}"': 1}
+        polls.add(2, silent=[node], cluster={**ended, not_served: 1})
+        polls.restart(node, polls_down=9, is_planned=True, cluster=ended)
+    polls.add(2)
+    check(polls, [])
+
+
+def test_second_member_that_stops_during_a_change_of_rc4_is_reported(check):
+    polls = Polls()
+    polls.add()
+    polls.add(6, silent=["n2", "n3"], cluster=RC4_CHANGING)
+    check(polls, ["AetherMemberDown"])
+
+
+def test_member_of_rc4_that_a_playbook_leaves_down_is_reported(check):
+    polls = Polls()
+    polls.add()
+    polls.add(2, silent=["n3"], cluster=RC4_CHANGING)
+    polls.add(14, silent=["n3"], cluster=RC4_WITHOUT_A_MEMBER)
+    check(polls, ["AetherMemberDown", "AetherNoMargin", "AetherCopiesMissing"])

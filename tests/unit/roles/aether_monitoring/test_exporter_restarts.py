@@ -52,3 +52,22 @@ def test_starts_of_a_playbook_do_not_count(exporter):
 def test_starts_that_do_not_get_in_sync(exporter, has_keepers, count):
     uptimes = [900, DOWN, 9, 7, 5, 3]
     assert counted(exporter, uptimes, unready=(2, 3, 4), has_keepers=has_keepers) == count
+
+
+def counted_by_keeper(exporter, runs, locked=(), generation="rc4"):
+    """``runs``: a letter for the start of the service at each poll. The node never answers."""
+    restarts = exporter.restarts.Restarts()
+    for poll, run in enumerate(runs):
+        report = Report(endpoints=("n1=url",), run=run.strip(), generation=generation)
+        keepers = exporter.roster.KeepersWord.of([replace(report, is_locked=poll in locked)])
+        restarts.follow_services({"n1": report}, keepers)
+    return restarts.counts["n1"]
+
+
+def test_node_that_ends_before_it_answers_counts_by_its_service(exporter):
+    assert counted_by_keeper(exporter, "aab bcd") == 3
+    assert counted_by_keeper(exporter, "aab bcd", generation="alpha") == 0
+
+
+def test_starts_of_a_service_by_a_playbook_do_not_count(exporter):
+    assert counted_by_keeper(exporter, "aabc dde", locked=(1, 2, 3)) == 1

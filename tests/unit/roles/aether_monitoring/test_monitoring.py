@@ -120,6 +120,7 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_cluster_leaderless_since_timestamp_seconds",
         "aether_cluster_finding",
         "aether_data_finding",
+        "aether_operator_warning",
         "aether_blueprint_removed",
         "aether_slice_lost_routes",
         "aether_slice_routes_at_risk",
