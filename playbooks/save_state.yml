@@ -50,6 +50,16 @@
       run_once: true
       register: aether__saved
 
+    - name: Check that the saved state has the JAR of each slice
+      ansible.builtin.assert:
+        that: aether__saved.missing_jars is falsy or aether__saved.api != 'rc4' or 'artifact' in aether__allowed
+        fail_msg: >-
+          {{ aether__saved.msg }} Keep your previous backup. To accept this one, add artifact to aether_state_allow. [artifact]
+        quiet: true
+      vars:
+        aether__allowed: "{{ aether_state_allow | default([]) }}"
+      run_once: true
+
     - name: Show the place and the source of the saved state
       ansible.builtin.debug:
         msg: "{{ [aether__saved.msg] + aether__saved.table }}"

@@ -91,6 +91,8 @@ REMEDIES = {
     "open_seats": Remedy(SITE),
     "no_adapter": Remedy(FULL_RESTART),
     "failed_migration": Remedy("migrations -e aether_migration_retry={database}"),
+    "operator_warning": BY_HAND,
+    "unset_override": BY_HAND,
     # Entities, streams and durable topics
     "data_not_served": Remedy(SITE),
     "copy_missing": Remedy(SITE),

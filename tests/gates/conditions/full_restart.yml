@@ -157,6 +157,12 @@ playbooks/save_state.yml:
   Find out why the cluster has no application:
     runs: {aether__seen.state: {blueprints: []}}
     skips: {aether__seen.state: {blueprints: [shop]}}
+  Check that the saved state has the JAR of each slice:
+    refuses: {aether__saved.missing_jars: [cart], aether__saved.api: rc4, aether_state_allow: [blueprint]}
+    accepts:
+      - aether__saved.missing_jars: []
+      - aether__saved.api: v1
+      - aether_state_allow: [artifact]
 
 playbooks/tasks/announce_maintenance.yml:
   Say that the hosts are not patched:

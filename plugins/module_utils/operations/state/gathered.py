@@ -44,6 +44,7 @@ from ..applications.jars import LARGEST_DOWNLOAD, LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
 from .pauses import read_paused
+from .unset_overrides import as_state
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
 SHOWN_PARTS = ("blueprints", "slices", "thresholds")  # the lines below the table have the others
@@ -227,7 +228,7 @@ class Gathered:
         paused = read_paused(self.session, client, endpoint) if view.targets else set()
         if paused is None:
             self._hides_tasks = True
-        overrides = dialect.overrides(client, endpoint)
+        overrides = as_state(self.session, dialect.overrides(client, endpoint))
         pauses = frozenset(paused or ()) - tasks.from_note(overrides)
         overrides.pop(tasks.STANDBY_NOTE, None)
         extras = extra_instances.from_note(overrides, view.targets)

@@ -54,6 +54,7 @@ from ..via_leader import ask, failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
 from .gathered import ALLOWABLE, Gathered, check, store
 from .restorable import lost_overrides, too_few_instances
+from .unset_overrides import note_unset, set_unset
 
 ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
@@ -252,6 +253,7 @@ class Restore:
         """Returns what was done, as sentences."""
         self.wait_for_backup()
         steps, path = self.plan(), self.saved.path
+        self.settle_secret_overrides()  # first, because a slice may not start without them
         self.put_back(steps)
         if self.session.check_mode:
             self.done.update({step.why: step for step in self.unpaused.values()})
@@ -304,6 +306,14 @@ class Restore:
                 f"Not restored, because it is for one node: {', '.join(self.of_nodes)}."
                 " Put it into its aether_config."
             )
+
+    def settle_secret_overrides(self) -> None:
+        """Set those that an earlier restore has left out, and note those that this one does."""
+        for key in set_unset(self.session, self.params["overrides"]):
+            why = f"configuration override {printable(key)}: it had no value"
+            self.done[why] = Step("override", key, None, why)
+        lost = {name for kind, name in self.saved.lost if kind == "override"}
+        note_unset(self.session, lost.difference(self.of_nodes))
 
     def put_back(self, steps: Sequence[Step]) -> None:
         for together in self.slices.rounds(steps):

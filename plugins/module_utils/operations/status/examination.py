@@ -50,6 +50,7 @@ from .drains import with_ends_of_drains
 from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
 from .lost_members import without_effects
 from .lost_states import with_lost_states
+from .open_matters import of_unset_overrides, of_warnings
 from .peer_lists import with_peer_lists
 from .tls_change import with_tls_change
 
@@ -131,6 +132,8 @@ class Examination:
             *(stale_locks(hosts) if compares else ()),  # the lock refuses the other remedies
             *of_crashes(hosts),  # a start does not help such a member for long
             *with_hosts(self._of_cluster(), self.compared, self.look),
+            *of_unset_overrides(session),
+            *of_warnings(session, self.look),
             *(flagged("open_route", sentence) for sentence in self.open_routes),
             *(flagged("security_overrides", text) for text in read_stored_overrides(session)),
             *(_lowered(session, hosts) or _count_drift(session, self.params)),

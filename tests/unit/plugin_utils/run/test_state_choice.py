@@ -211,6 +211,15 @@ def test_only_a_cluster_that_is_empty_on_purpose_is_backed_up():
     assert state_choice.before_backup(just_emptied, run_of(just_emptied), {})["warnings"] == []
 
 
+@pytest.mark.parametrize("others", [[], SILENT])
+def test_the_backup_of_an_empty_cluster_of_rc4_needs_consent(others):
+    states = hosts_with(n1=[], n2=others, n3=others)
+    run = run_with(states, aether__seen={"api": "rc4", "members": ["n1"]})
+    with pytest.raises(AetherError, match="has no application"):
+        state_choice.before_backup(states, run, {})
+    assert state_choice.before_backup(states, run, {"aether_state_allow": ["nothing"]})
+
+
 def test_the_backup_of_an_empty_cluster_warns_of_hosts_that_it_cannot_read():
     states = hosts_with(n1=[], n2=SILENT, n3=SILENT)
     (warning,) = state_choice.before_backup(states, run_of(states), {})["warnings"]

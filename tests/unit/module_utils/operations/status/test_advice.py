@@ -1232,6 +1232,23 @@ def streams_are_not_listed(rc4):
         yield
 
 
+@case("operator_warning", Rc4)
+def leader_lacks_the_backup(rc4):
+    leader = rc4.world.running[rc4.site.leader()]
+    about = {"subject": "kv-backup", "nodeId": leader.id}
+    leader.event("OPERATOR_WARNING", "None.", "CRITICAL", code="backup-config-missing", **about)
+    yield
+    leader.event("OPERATOR_WARNING", "Over.", "INFO", code="backup-config-restored", **about)
+
+
+@case("unset_override", Rc4)
+def restored_without_a_secret(rc4):
+    note = {"key": "aether-unset.shop.password", "value": "true"}
+    rc4.world.request("n1", "POST", "/api/v1/config", note)
+    yield
+    rc4.world.request("n1", "POST", "/api/v1/config", {"key": "shop.password", "value": "word"})
+
+
 @case("not_added", Rc4)
 def two_more_seats(rc4):
     rc4.site.names = [*rc4.names, "n4", "n5"]
