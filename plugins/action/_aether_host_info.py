@@ -23,6 +23,7 @@ from ..module_utils.host.preflight.reachability import reach_targets
 from ..plugin_utils.ansible_compat.connections import LOCAL, use_pipelining
 from ..plugin_utils.hosts.facts import wanted
 from ..plugin_utils.hosts.identity_gate import failure_of_visit
+from ..plugin_utils.inventory.backup_option import backup_option
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.render import generations
@@ -56,6 +57,8 @@ class ActionModule(ActionBase):
         inventory = inventory_of(self._task, self._templar, task_vars or {})
         options = import_module("..modules." + module_of(self._task), __package__).ARGUMENT_SPEC
         arguments = inventory.options_of(options)
+        if "backup_dir" in options:
+            arguments.update(backup_option(inventory.here))
         if "targets" in options:
             arguments["targets"] = targets(inventory)
         if "databases" in options and "databases" not in self._task.args:

@@ -15,6 +15,7 @@ from ..module_utils.host.inspection import OPTIONS
 from ..plugin_utils.ansible_compat.connections import use_pipelining_beside_roll
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.hosts.identity_gate import failure_of_visit
+from ..plugin_utils.inventory.backup_option import backup_option
 from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
@@ -28,6 +29,7 @@ class ActionModule(ActionBase):
         use_pipelining_beside_roll(self, task_vars or {})
         inventory = inventory_of(self._task, self._templar, task_vars or {})
         arguments = {**inventory.options_of(OPTIONS), **self._task.args}
+        arguments.update(backup_option(inventory.here))
         if kept_releases := HostResults(task_vars).kept_releases:
             arguments["keep_releases"] = max(kept_releases, arguments.get("keep_releases", 0))
         # Ansible looks for Python again: an upgrade may have removed the one that it knows.

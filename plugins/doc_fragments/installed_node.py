@@ -58,6 +58,10 @@ options:
     description: Where saved states of the cluster are.
     type: path
     default: /var/lib/aether-state
+  backup_dir:
+    description: Where the node keeps Aether's own backup. Empty if it makes none.
+    type: str
+    default: ""
 """
 
     INSPECTION = r"""

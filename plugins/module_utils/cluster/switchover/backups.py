@@ -10,6 +10,8 @@ import posixpath
 import re
 from collections.abc import Mapping
 
+from ..own_backup import enabled_backup
+
 # What may stand before the path of a git remote: scheme, user, host and port.
 REMOTE = re.compile(r"(?:\w[\w+]*://)?(?:[^/]*@)?([^/:]*)(?::\d+(?=/))?[:/]?(.*)", re.S)
 
@@ -18,17 +20,13 @@ def repositories(
     section: Mapping[str, object], environment: Mapping[str, object], address: str
 ) -> frozenset[str]:
     """Name the repositories of a node, so that two spellings of one are equal."""
-
-    def setting(name: str) -> str:
-        given = str(environment.get(f"AETHER_BACKUP_{name.upper()}") or "").strip()
-        return given or str(section.get(name) or "").strip()
-
-    if setting("enabled").lower() != "true":
+    backup = enabled_backup(section, environment)
+    if backup is None:
         return frozenset()
     found = set()
-    if setting("path").startswith("/"):  # any other is in the node's own folder
-        found.add(f"path {address}:{posixpath.normpath(setting('path'))}")
-    remote = REMOTE.fullmatch(setting("remote"))
+    if backup.path.startswith("/"):  # any other is in the node's own folder
+        found.add(f"path {address}:{posixpath.normpath(backup.path)}")
+    remote = REMOTE.fullmatch(backup.remote)
     if remote and remote[0]:
         path = remote[2].strip("/").removesuffix(".git")
         found.add(f"remote {remote[1].lower()}/{path}")

@@ -16,6 +16,7 @@ from typing import Any
 
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
+from ...cluster.own_backup import enabled_backup
 from ...cluster.plan import Step
 from ...cluster.rollback import RollbackStep
 from ...host.config import startup
@@ -129,6 +130,8 @@ class Node:
         yield from _of_access(setup)
         yield from port_findings(setup, setup.nodes)
         yield from _of_names(setup, members.names)
+        if backup := enabled_backup(setup.wanted.get("backup"), setup["extra_env"]):
+            yield from backup.problems(setup["data_dir"])
         for name in dict(values(setup.wanted)):
             if name.startswith("storage.") and name.endswith("_path"):
                 yield (

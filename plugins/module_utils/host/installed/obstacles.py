@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ...basics.options import options
-from ..system.machine import COMMANDS, read_text
+from ..system.machine import COMMANDS, existing, read_text
 from ..system.runtimes import JAVA_VERSION
 from ..system.writable import why_no_file, why_no_folder
 from .ownership import PROGRAMS, RELEASE, STORES, entries, files_of_others, inside, is_dedicated
@@ -40,6 +40,7 @@ OF_NODE = {**FOLDERS, **options(java="java", user="aether", group="aether", serv
 NEEDS = {
     **options(java_version=JAVA_VERSION, keeper=True, keeper_service_name="aether-keeper"),
     **options("path", state_dir="/var/lib/aether-state"),
+    **options(backup_dir=""),
 }
 
 
@@ -62,6 +63,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
         *_closed(set(used).difference(hidden), given["user"], given["group"]),
         *_shared(given),
         *_of_others(given),
+        *_of_backup(given),
     ]
     return [obstacle._asdict() for obstacle in dict.fromkeys(found)]
 
@@ -151,6 +153,28 @@ def _of_others(given: Mapping[str, Any]) -> Iterator[Obstacle]:
         others = sorted(set(entries(states)) - set(inside(states, *BEFORE_KEEPER)))
         if others and not inside(states, "confirmed.json"):  # each keeper writes it
             yield _use_subfolder("keeper_dir", states, others[0])
+
+
+def _of_backup(given: Mapping[str, Any]) -> Iterator[Obstacle]:
+    """What Aether's own backup lacks. The plan judges a path outside of the data folder."""
+    folder, data = given.get("backup_dir"), given["data_dir"]
+    if not folder:
+        return
+    if not shutil.which("git", path=COMMANDS):
+        yield Obstacle("no_git", "With [backup], the node does not start without git. Install it.")
+    if not Path(folder).is_relative_to(data):
+        return
+    real, real_data = Path(os.path.realpath(folder)), Path(os.path.realpath(data))
+    present = existing(str(real))
+    is_prepared = real_data in Path(present).parents  # a playbook makes the data folder writable
+    if why := why_no_folder(folder):
+        yield Obstacle("path", why)
+    elif not real.is_relative_to(real_data):
+        text = f"The path of [backup] leads to {real}, but the node can write only in {data}."
+        yield Obstacle("path", f"{text} Mount your disk there instead of a link.")
+    elif is_prepared and not may(os.W_OK, present, given["user"], given["group"]):
+        text = f"The node cannot write its [backup] in {present}."
+        yield Obstacle("path", f"{text} Make {given['user']} the owner of that folder.")
 
 
 def _use_subfolder(name: str, folder: str, example: str) -> Obstacle:

@@ -200,8 +200,26 @@ def test_what_the_product_would_refuse_is_found(variables, members, part):
     assert part in sentence
 
 
+@pytest.mark.parametrize(
+    ("section", "environment", "part"),
+    [
+        ({}, {}, "has no path"),
+        ({"path": "/var/lib/aether-backup"}, {}, "cannot write"),
+        ({"path": "../backup"}, {}, "cannot write"),
+        ({"path": "backup"}, {"AETHER_BACKUP_PATH": "/srv"}, "is /srv,"),
+        ({"path": "backup", "remote": "file:///srv/shop.git"}, {}, "the remote of"),
+        ({"path": "backup", "restore": "always"}, {}, "auto or fresh"),
+    ],
+)
+def test_a_backup_that_cannot_work_is_refused(section, environment, part):
+    config = {"backup": {"enabled": True, **section}}
+    variables = {**SECRET, "aether_config": config, "aether_extra_env": environment}
+    (sentence,) = node_findings(variables, "rc4", Membership(NAMES))
+    assert part in sentence
+
+
 def test_backup_and_numbered_names_are_fine():
-    variables = {**SECRET, "aether_config": {"backup": {"enabled": True}}}
+    variables = {**SECRET, "aether_config": {"backup": {"enabled": True, "path": "backup"}}}
     assert node_findings(variables, "rc4", Membership(["n-1", "n-2", "n-3"])) == []
 
 

@@ -143,3 +143,21 @@ def test_a_folder_of_others_is_used_as_it_is_or_refused(
     keeper = {"keeper": True, "keeper_service_name": "k", "state_dir": "states"}
     told = module.obstacles_of({**OPTIONS, **keeper, option: "shared"})
     assert any("a subfolder, such as shared/" in one["message"] for one in told) is refused
+
+
+def of_backup(place, folder):
+    given = dict(OPTIONS, data_dir=str(place / "data"), backup_dir=str(place / "data" / folder))
+    without = module.obstacles_of(dict(given, backup_dir=""))
+    return [o["code"] for o in module.obstacles_of(given) if o not in without]
+
+
+def test_own_backup_needs_git_and_a_folder_that_the_node_can_write(place, monkeypatch):
+    monkeypatch.setattr(module, "COMMANDS", str(place))
+    assert of_backup(place, "new") == ["no_git"]
+    (place / "git").touch(0o755)
+    (place / "data" / "closed").mkdir(0o555, parents=True)
+    (place / "data" / "link").symlink_to(place)
+    (place / "data" / "file").touch()
+    assert of_backup(place, "new/backup") == []
+    for folder in ("closed", "closed/backup", "link", "file/backup"):
+        assert of_backup(place, folder) == ["path"], folder
