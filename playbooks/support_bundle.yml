@@ -18,7 +18,6 @@
     TMPDIR: /dev/shm  # the modules run on a host with a full disk, too
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
-    ansible_ssh_timeout: 4
     ansible_control_path: none  # a connection to a host that has died since would hang
   tasks:
     - name: Check the options of the command
@@ -31,7 +30,7 @@
     - name: Look at the host
       pragmatica.aether._aether_host_info:
         java: ""  # not needed
-      timeout: 10
+      timeout: "{{ aether_bundle_timeout | default(120) }}"
       ignore_unreachable: true
       ignore_errors: true
       register: aether__host
@@ -42,7 +41,7 @@
         other_services: "{{ aether_keeper_service_name | default(aether__keeper) }}"
       vars:
         aether__keeper: aether-{{ 'green-' if aether_instance | default('') == 'green' else '' }}keeper
-      timeout: 12
+      timeout: "{{ aether_bundle_timeout | default(120) }}"
       ignore_unreachable: true
       ignore_errors: true
       register: aether__support
@@ -53,8 +52,6 @@
         cluster: "{{ aether_cluster_name | default(aether_group | default(omit)) }}"
         directory: "{{ aether_bundle_dir | default(omit) }}"
         stopped: "{{ aether__stopped | default('') }}"
-        connect_timeout: 1
-        read_timeout: 2
         remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
         replace: "{{ lookup('pragmatica.aether._variable', 'aether_replace') }}"
       run_once: true

@@ -13,6 +13,7 @@ description:
   - A play cannot do that itself. At the first failed host Ansible ends the whole run, and with it
     each later play and task. So this starts the play C(pragmatica.aether.support_bundle) with the
     inventory, the variables and the passwords' files of the run that stopped.
+  - A run that is refused before it has changed a member gathers none.
   - After a switchover, the bundle is of the side on which it has failed.
   - If a run has asked for passwords, it says how to gather one by hand.
   - Set the variable C(aether_bundle) to V(false) to go without.
@@ -27,7 +28,7 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible import constants as C
@@ -43,7 +44,7 @@ from ..plugin_utils.run_state import HostResults
 
 PLAY = "pragmatica.aether.support_bundle"
 BY_HAND = "To gather a support bundle, run the same command with %s instead of its playbook." % PLAY
-LONGEST = 60  # seconds
+PLAIN_KINDS = ("refused", "bad_input")  # kinds of failures whose message says all
 PROMPTS = ("ask_pass", "become_ask_pass", "ask_vault_pass")
 
 
@@ -58,10 +59,8 @@ class CallbackModule(TaskResults):
         self._side = ""  # the group on which a switchover has failed
         self._of_play: list[str] = []
 
-    def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
-        self._changes |= module_of(task) in CHANGING
-
     def ended(self, task: Any, host: Any, said: Any, has_failed: bool) -> None:
+        self._changes |= module_of(task) in CHANGING and may_have_changed(said, has_failed)
         if has_failed:
             self._shown += ["%s stopped at '%s':" % (host.get_name(), name_of(task)), *reason(said)]
             variables, template = self.variables(host=host)
@@ -85,6 +84,13 @@ class CallbackModule(TaskResults):
             self._display.display(gather(self._shown, self._side), stderr=True)
 
 
+def may_have_changed(result: Mapping[str, Any], has_failed: bool) -> bool:
+    """Tell whether a task has changed a member, or has failed in the attempt."""
+    failure = result.get("failure") or {}
+    is_broken = bool(has_failed or failure) and failure.get("kind") not in PLAIN_KINDS
+    return bool(result.get("changed")) or is_broken
+
+
 def needed_of_play(play_vars: Iterable[str], results: HostResults) -> list[str]:
     """Name what a second command would lack to find the nodes, or to remove their secrets."""
     of_roles = (name for role in results.role_parameters for name in role["settings"])
@@ -98,7 +104,7 @@ def needed_of_play(play_vars: Iterable[str], results: HostResults) -> list[str]:
 
 
 def gather(stopped: list[Any], side: str = "") -> str:
-    """Run the play. Returns what to do if that does not work.
+    """Run the play. Returns why that has failed, and what to do. Its tasks limit their own time.
 
     ``stopped``: what the run said. ``side``: the group, if the command does not name it.
     """
@@ -122,9 +128,11 @@ def gather(stopped: list[Any], side: str = "") -> str:
                 stdin=subprocess.DEVNULL,
                 stdout=sys.stderr,
                 stderr=sys.stderr,
-                timeout=LONGEST,
                 check=True,
             )
             return ""
-        except (OSError, subprocess.SubprocessError):
-            return "That failed. " + by_hand
+        except subprocess.CalledProcessError as error:
+            why = f"its playbook has ended with the exit code {error.returncode}, as shown above"
+        except OSError as error:
+            why = f"its playbook cannot be started ({error.strerror})"
+    return f"No support bundle was written, because {why}. {by_hand}"

@@ -73,8 +73,14 @@ def findings(hosts: Sequence[Host], cluster: Mapping[str, Any]) -> list[str]:
 
 def host_findings(host: Host) -> Iterator[str]:
     node, look, report = host["id"], host["look"], host["report"]
+    if "timedout" in look or "timedout" in report:
+        yield (
+            f"{node}: its host is slow or hangs, and was not examined in time. To wait longer,"
+            " raise aether_bundle_timeout."
+        )
+        return
     if "service" not in report:
-        is_lost = look.get("unreachable") or "timedout" in look
+        is_lost = look.get("unreachable") or report.get("unreachable")
         why = str(report.get("msg") or look.get("msg", "")).replace("Task failed: ", "")
         text = "%s: its host is unreachable. %s" if is_lost else "%s: its host was not examined. %s"
         yield text % (node, " ".join(why.split()))

@@ -11,6 +11,7 @@ import os
 import subprocess
 import tarfile
 from dataclasses import replace
+from unittest import mock
 
 from support.plays import callback_events as events
 import pytest
@@ -163,7 +164,50 @@ def test_who_gets_a_bundle(monkeypatch, module, variables, check, gathers):
     monkeypatch.setattr(context, "CLIARGS", {"check": check})
     plugin = callback.CallbackModule()
     plugin.v2_playbook_on_play_start(events.play(**variables))
-    plugin.v2_playbook_on_task_start(events.task(module), False)
     plugin.v2_runner_on_failed(events.result(module, msg="no"))
     plugin.v2_playbook_on_stats(None)
     assert gathered == ([["n1 stopped at '%s':" % module, "no"]] if gathers else [])
+
+
+REFUSED = {"failure": {"kind": "refused"}}
+
+
+@pytest.mark.parametrize(
+    ("earlier", "module", "failure", "gathers"),
+    [
+        ({"changed": False}, "aether_quorum_check", {}, False),
+        ({"changed": False}, "aether_node", REFUSED, False),
+        ({"changed": False}, "aether_node", {"failure": {"kind": "not_present"}}, True),
+        ({"changed": True}, "aether_node", REFUSED, True),
+    ],
+)
+def test_a_refusal_before_any_change_gathers_none(monkeypatch, earlier, module, failure, gathers):
+    gathered = []
+    monkeypatch.setattr(callback, "gather", lambda said, side: gathered.append(said) or "")
+    monkeypatch.setattr(context, "CLIARGS", {})
+    plugin = callback.CallbackModule()
+    plugin.v2_playbook_on_play_start(events.play())
+    plugin.v2_runner_on_ok(events.result("aether_node", **earlier))
+    plugin.v2_runner_on_failed(events.result(module, msg="no", **failure))
+    plugin.v2_playbook_on_stats(None)
+    assert bool(gathered) == gathers
+
+
+@pytest.mark.parametrize(
+    ("error", "why"),
+    [
+        (subprocess.CalledProcessError(4, "ansible-playbook"), "the exit code 4"),
+        (OSError(12, "Cannot allocate memory"), "Cannot allocate memory"),
+    ],
+)
+def test_a_bundle_that_fails_says_why(monkeypatch, error, why):
+    monkeypatch.setattr(context, "CLIARGS", {"args": ["play.yml"]})
+    monkeypatch.setattr(subprocess, "run", mock.Mock(side_effect=error))
+    assert why in callback.gather([])
+
+
+@pytest.mark.parametrize("task", ["look", "report"])
+def test_a_slow_host_is_not_called_unreachable(task):
+    slow = {**examined(), "report": {}, task: {"timedout": {"period": 120}}}
+    (finding,) = support.findings([slow], {"quorum": {"reasons": []}})
+    assert "is slow" in finding and "aether_bundle_timeout" in finding

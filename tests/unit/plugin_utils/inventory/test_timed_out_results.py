@@ -41,5 +41,5 @@ def test_a_host_that_hangs_is_reported_without_a_warning(tmp_path):
             command, cwd=tmp_path, env=environment, input="", capture_output=True, text=True
         )
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "n1: its host is unreachable." in done.stdout
+    assert "n1: its host is slow or hangs" in done.stdout
     assert "DEPRECATION" not in done.stderr
