@@ -45,10 +45,16 @@
       register: aether__keytool
       failed_when: aether__keytool.rc | default(0) not in [0, 2]  # 2: the controller has no Java
 
-    - name: Show how to use them
+    - name: Show where the certificate is
       ansible.builtin.debug:
-        msg:
-          - "The certificate of the CA is {{ aether__folder }}/ca.pem."
-          - >-
-            {{ "Aether's CLI needs Java. Install it, and run this playbook again." if aether__keytool.rc | default(0) == 2
-               else '(. ' ~ (aether__folder ~ '/cli.env') | quote ~ ' && aether -c "$AETHER_ENDPOINT" status)' }}
+        msg: "The certificate of the CA is {{ aether__folder }}/ca.pem."
+
+    - name: Show how Aether's CLI reaches the cluster
+      ansible.builtin.debug:
+        msg: (. {{ (aether__folder ~ '/cli.env') | quote }} && aether -c "$AETHER_ENDPOINT" status)
+      when: aether__keytool.rc | default(0) == 0
+
+    - name: Show that the controller lacks Java
+      ansible.builtin.debug:
+        msg: Aether's CLI needs Java. If you use it, install Java, and run this playbook again.
+      when: aether__keytool.rc | default(0) == 2

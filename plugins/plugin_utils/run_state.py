@@ -54,6 +54,7 @@ class RegisteredPlan:
     ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
     remaining: Sequence[str] = ()
+    lost: str = ""  # the data that a forming loses, as sentences
     previous_release: str = ""
     summary: Sequence[str] = ()
     refusals: Sequence[Result] = ()

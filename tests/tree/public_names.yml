@@ -99,7 +99,7 @@ default:  # of variables
    aether_state_dir: ~/aether-state, aether_state_discard: false, aether_state_overwrite: false,
    aether_stop_before_switch: false, aether_stop_timeout: 15, aether_sync_attempts: 8,
    aether_sync_interval_ms: 300, aether_thresholds: [{metric: cpu.usage}, {metric: heap.usage}],
-   aether_tls: false, aether_tls_ca_days: 3650, aether_tls_ca_name: Aether private authority,
+   aether_tls_ca_days: 3650, aether_tls_ca_name: Aether private authority,
    aether_tls_cryptography_package: python3-cryptography, aether_tls_days: 365,
    aether_tls_renew_days: 30, aether_upgrade_packages: false, aether_use_proxy: false,
    aether_user: aether, aether_user_group: aether, aether_validate_certs: true,

@@ -68,7 +68,7 @@ def certificates(secret: str, life: datetime.timedelta = LIFE) -> tuple[bytes, b
 
 
 def authority_certificate(secret: str) -> str:
-    """Return the authority as PEM. Its signature is new each time, so a first line names its key."""
+    """Return the authority as PEM. Its signature varies, so a first line names its key."""
     signer = authority_key(secret)
     key_id = x509.SubjectKeyIdentifier.from_public_key(signer.public_key()).digest.hex()
     certificate = _signed(AUTHORITY, signer.public_key(), signer, KEEPERS_LIFE, signs=True)

@@ -177,9 +177,9 @@ def _tables(text: str) -> Iterator[tuple[str, Data | None]]:
         tables[-1].append(statement)
     for table in map("".join, tables):
         try:
-            slices = parse_toml(table).get("slices")
+            slices = parse_toml(table).get("slices", ())
         except ValueError:
-            slices = None
+            slices = ()
         is_slice = table.lstrip().startswith("[[") and isinstance(slices, list)
         yield table, slices[0] if is_slice else None
 

@@ -259,7 +259,7 @@ def with_copies(words: Sequence[str], copies: Mapping[str, str]) -> list[str]:
     """The words, in which the copy of a file stands for it: alone, or after =, =- or @."""
 
     def copied(word: str) -> str:
-        found = re.fullmatch(r"([^=]*=-?|@)?(/.*)", word)
+        found = re.fullmatch(r"((?:Environment=)?[^=]*=-?|@)?(/.*)", word)
         return (found[1] or "") + copies.get(found[2], found[2]) if found else word
 
     return [copied(word) for word in words]

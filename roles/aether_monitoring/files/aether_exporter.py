@@ -69,7 +69,9 @@ def serve(config: dict[str, Any]) -> str:
             % (port, listen, error.strerror)
         )
     text = "The metrics of %s (%d members) are at http://%s:%d/metrics."
-    text %= (config["cluster"], len(endpoints), listen, port)
+    sides = (config, *config.get("other_sides", ()))
+    count = sum(len(side["options"]["endpoints"]) for side in sides)
+    text %= (config["cluster"], count, listen, port)
     print(text, file=sys.stderr)
     return ""
 

@@ -122,8 +122,9 @@ def renewal(row: Row) -> None:
     hosts = list(bed.state.members.values())
 
     def certificate_on(host: str) -> str:
+        address = bed.pool.ip(host), proxy.APPLICATION_PORT
         try:
-            return ssl.get_server_certificate((bed.pool.ip(host), proxy.APPLICATION_PORT), timeout=5)
+            return ssl.get_server_certificate(address, timeout=5)
         except OSError:
             return before[host]
 
