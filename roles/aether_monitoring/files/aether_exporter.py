@@ -42,7 +42,9 @@ def missing() -> str:
 def serve(config: dict[str, Any]) -> str:
     """Answer Prometheus in the background, or return why that is impossible."""
     listen, port = config["listen"], config["port"]
+    endpoints = []
     for side in (config, *config.get("other_sides", ())):
+        endpoints += side["options"]["endpoints"]
         suffix = side.get("secret_suffix", "")
         side["options"].update(secrets_from_environment(suffix))
         side["probe"] = json.loads(os.environ.get(f"AETHER_PROBE{suffix}") or "{}")
