@@ -20,9 +20,11 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
 
 from hosts import SandboxError
-from rc4 import changes, nodes, plays, proxy, rows
+from rc4 import alerts, changes, nodes, plays, proxy, rows
 from rc4.bed import HOSTS, Bed, RowFailed
 from rc4.row import measure
+
+FOUNDERS = {f"n{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -59,19 +61,35 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     verb.add_argument("arguments", nargs=argparse.REMAINDER)
     verb = verbs.add_parser("members", help="say who the members are, after a change by hand")
     verb.add_argument("members", nargs="+", metavar="NAME=HOST")
+    verbs.add_parser("watch", help="start the exporter and Prometheus, or start them again")
+    verbs.add_parser("unwatch", help="stop them")
+    verb = verbs.add_parser("alerts", help="show when alerts were pending or firing")
+    verb.add_argument("--minutes", type=int, default=120)
+    verbs.add_parser("query", help="ask Prometheus").add_argument("expression")
     return parser.parse_args(arguments)
 
 
 def up(bed: Bed) -> None:
     bed.up()
     plays.write_project(bed)
-    founders = {f"n{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
-    plays.write_inventory(bed, bed.state.members or founders, {})
+    plays.write_inventory(bed, bed.state.members or FOUNDERS, {})
     proxy.start(bed)
     print(f"The hosts {', '.join(HOSTS)} are up, HAProxy is {proxy.address(bed)}: {bed.folder}")
 
 
+def watch(bed: Bed) -> None:
+    """The packet filters must admit this machine, which a cluster that runs learns from site."""
+    is_first = not bed.monitoring.exists()
+    bed.monitoring.mkdir(exist_ok=True)
+    plays.write_inventory(bed, bed.state.members or FOUNDERS, {})
+    if is_first and bed.state.members and plays.play(bed, "site", [], bed.new_log("site")):
+        bed.monitoring.rmdir()
+        raise RowFailed(f"site has not admitted the exporter; see {bed.logs}")
+    alerts.start(bed)
+
+
 def down(bed: Bed) -> None:
+    alerts.stop(bed)
     proxy.stop(bed)
     bed.down()
 
@@ -137,6 +155,15 @@ def act(bed: Bed, options: argparse.Namespace) -> int:
     if verb == "play":
         log = bed.new_log(Path(options.playbook).stem)
         return plays.play(bed, options.playbook, options.arguments, log, is_shown=True)
+    watching = {
+        "watch": watch,
+        "unwatch": alerts.stop,
+        "alerts": lambda bed: alerts.show_alerts(bed, options.minutes),
+        "query": lambda bed: alerts.show_values(bed, options.expression),
+    }
+    if verb in watching:
+        watching[verb](bed)
+        return 0
     if verb == "members":
         set_members(bed, options.members)
     show_status(bed)

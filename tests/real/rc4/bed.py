@@ -44,6 +44,7 @@ class Bed:
         self.logs = self.folder / "logs"
         self.logs.mkdir(parents=True, exist_ok=True)
         self.memory = self.folder / "cluster"  # what ends with the hosts
+        self.monitoring = self.memory / "monitoring"  # it exists once the cluster is watched
         self.state = State()
         if (self.memory / "state.json").exists():
             self.state = State(**json.loads((self.memory / "state.json").read_text()))

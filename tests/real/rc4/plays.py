@@ -69,6 +69,8 @@ def write_inventory(bed: Bed, members: Mapping[str, str], others: Mapping[str, s
         "aether_cluster_secret": SECRET,
         **FOR_SHARED_CORES,
     }
+    if bed.monitoring.exists():
+        variables["aether_management_from"] = [bed.pool.admitted_address()]
     inventory = {"aether_nodes": {"hosts": addresses(members), "vars": variables}}
     if others:
         inventory["ungrouped"] = {"hosts": addresses(others)}
