@@ -592,4 +592,4 @@ def test_a_library_that_is_missing_or_too_old_is_named(program, monkeypatch, fou
 
     monkeypatch.setattr(program, "version", version)
     said = program.serve(configuration(options={"endpoints": ["n1=https://127.0.0.1:1"]}))
-    assert f"prometheus_client 0.14 or newer (found: {found}), cryptography 3.1 or newer" in said
+    assert f"prometheus_client 0.14 or newer (found: {found})." in said
