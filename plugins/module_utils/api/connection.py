@@ -10,6 +10,7 @@ import os
 
 from ..basics.errors import Data
 
+MINTED = "AETHER_MINTED_CERTIFICATES"
 CONNECTION_SPEC: Data = {
     "endpoints": {"type": "list", "elements": "str"},
     "members": {"type": "list", "elements": "str", "aliases": ["voters"]},

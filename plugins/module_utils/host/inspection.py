@@ -18,6 +18,7 @@ from glob import glob
 from pathlib import Path
 from typing import Any
 
+from ..api.connection import MINTED
 from ..basics.errors import Data
 from ..basics.files import read_json
 from ..basics.host_state import HostState
@@ -51,6 +52,7 @@ from .system.machine import read_text
 from .system.process import management_port_in
 from .system.runtimes import find_java, find_python
 from .system.sockets import lowest_unprivileged_port, ports_of_others
+from .system.systemd import without_value
 from .system.unit import (
     FENCE,
     UNIT,
@@ -124,7 +126,12 @@ def running_keeper(module: Any, service: str) -> dict[str, str]:
         return {}
     program = glob(f"/opt/{service}/**/*.py", recursive=True)
     paths = [UNIT % service, *glob(f"/etc/{service}/*"), *program]
-    return {path: described(module, path) for path in paths if os.path.lexists(path)}
+    found = {path: described(module, path) for path in paths if os.path.lexists(path)}
+    secrets = f"/etc/{service}/secrets.env"
+    if secrets in found:  # the controller makes new certificates each time
+        lasting = without_value(read_text(secrets), MINTED)
+        found[secrets] = f"{found[secrets].rpartition(' ')[0]} {digest(lasting)}"
+    return found
 
 
 def adapters_of(install_dir: str, releases: Sequence[str]) -> dict[str, str]:

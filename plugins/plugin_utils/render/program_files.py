@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Any
 
+from ...module_utils.api.connection import MINTED
 from ...module_utils.api.minting import KEEPERS_LIFE, for_a_host
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.installed.written_files import pack
@@ -31,7 +32,6 @@ from .units import UNIT, unit
 KEEPER = ROOT / "roles" / "aether_keeper" / "files" / "aether_keeper.py"
 EXPORTER = ROOT / "roles" / "aether_monitoring" / "files" / "aether_exporter.py"
 JSON: Any = {"indent": 4, "sort_keys": True}
-MINTED = "AETHER_MINTED_CERTIFICATES"
 
 
 def toml_reader() -> dict[str, str]:

@@ -18,6 +18,7 @@ from ...module_utils.generations.session import Session
 from ...module_utils.host.installed.running import text_of
 from ...module_utils.host.installed.written_files import unpacked
 from ...module_utils.host.notes.maintenance import MARK
+from ...module_utils.host.system.systemd import without_value
 from ...module_utils.saving.saved import newer_format
 from ..collection_version import collection_version, is_newer
 from ..hosts.former_ports import former_ports, plain_members
@@ -130,7 +131,8 @@ def _is_installed(file: Data, description: str) -> bool:
     if not file.get("force", True):
         return bool(description)
     owner = f"{file.get('owner', 'root')}:{file.get('group', 'root')}"
-    digest = hashlib.sha256(text_of(file).encode()).hexdigest()
+    text = without_value(text_of(file), file.get("random_variable"))
+    digest = hashlib.sha256(text.encode()).hexdigest()
     return description == f"file {owner} {file.get('mode', '0644')} {digest}"
 
 

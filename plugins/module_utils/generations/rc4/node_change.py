@@ -193,7 +193,9 @@ class NodeChange:
     def start(self) -> str:
         session, step = self.session, self.step
         seats = self.observe()
-        slices = step.ran or list(active_counts(seats.look))
+        # A growth takes no instance away, and need not wait for those that the autoscaler adds.
+        grows = len(seats.voters) < step.seats
+        slices = () if grows else step.ran or list(active_counts(seats.look))
         if self.state == "started" and self.name in seats.seated and not step.seats:
             return f"{self.name} runs as {seats.seated[self.name]}."
         if not (step.count or seats.voters):

@@ -12,7 +12,6 @@ import io
 import json
 import os
 import pwd
-import re
 import shutil
 import stat
 import zipfile
@@ -30,6 +29,7 @@ from ..notes import pending_files
 from ..notes.notes import FORMER
 from ..system.machine import read_text
 from ..system.shared_file import with_lines
+from ..system.systemd import without_value
 from ..system.unit import UNIT
 from ..system.writable import why_no_file
 from .obstacles import is_seen
@@ -112,10 +112,6 @@ def _former(path: str) -> File | None:
     found = os.stat(path)
     content = Path(path).read_bytes().decode("utf-8", "surrogateescape")  # any bytes stay
     return {"content": content, "mode": found.st_mode & 0o7777, "owner": [*found[4:6]]}
-
-
-def _without_value(text: str, variable: str | None) -> str:
-    return re.sub(f"(?m)^({re.escape(variable)}=).*", r"\1", text) if variable else text
 
 
 def _has_owners(file: File) -> bool:
@@ -315,7 +311,7 @@ class WrittenFiles:
                 self.replace(path, None)
                 return
         ignored = file.get("random_variable")
-        differs = _without_value(old, ignored) != _without_value(content, ignored)
+        differs = without_value(old, ignored) != without_value(content, ignored)
         if file.get("named_by_first_line"):
             differs = old.partition("\n")[0] != content.partition("\n")[0]
         may_replace = file.get("force", True)

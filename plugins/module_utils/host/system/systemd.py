@@ -76,3 +76,8 @@ def _escaped(text: str, what: str) -> str:
     if not text.isprintable():
         raise ValueError("%s has a line break or another control character. Remove it." % what)
     return text.replace("\\", "\\\\").replace('"', '\\"')
+
+
+def without_value(text: str, variable: str | None) -> str:
+    """Return the lines of an environment file, with this variable empty."""
+    return re.sub(f"(?m)^({re.escape(variable)}=).*", r"\1", text) if variable else text
