@@ -90,6 +90,20 @@
         tasks_from: step.yml
       vars: {aether__only_step: true}
 
+    - name: Note that the node has started
+      ansible.builtin.set_fact:
+        aether__has_started: true
+
+    # max_fail_percentage overlooks a host that has failed in a block with "always".
+    - name: Stop if another node has failed
+      ansible.builtin.assert:
+        that: aether__batch_variables | map(attribute='aether__has_started', default=false) is all
+        fail_msg: A node has failed to start, so no further host is changed. [lost_host]
+        quiet: true
+      vars:
+        aether__batch_variables: "{{ ansible_play_hosts_all | map('extract', hostvars) }}"
+      run_once: true
+
 # Only where no member is free for a drain. The next play's order depends on the outcome.
 - name: Start a new node before any member stops
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(0) }}"

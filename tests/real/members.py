@@ -15,6 +15,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterable
+from functools import partial
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
@@ -59,6 +60,8 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     verb = verbs.add_parser("play", help="run a playbook with the present inventory, unmeasured")
     verb.add_argument("playbook", help="a name in the collection, or the whole path of a file")
     verb.add_argument("arguments", nargs=argparse.REMAINDER)
+    verb = verbs.add_parser("measure", parents=[measuring], help="run a playbook under traffic")
+    verb.add_argument("playbook")
     verb = verbs.add_parser("members", help="say who the members are, after a change by hand")
     verb.add_argument("members", nargs="+", metavar="NAME=HOST")
     verbs.add_parser("watch", help="start the exporter and Prometheus, or start them again")
@@ -135,6 +138,9 @@ def act(bed: Bed, options: argparse.Namespace) -> int:
         raise RowFailed("There are no hosts; run 'up' first.")
     if verb == "run":
         return run(bed, [(name, rows.ROWS[name]) for name in options.rows], options)
+    if verb == "measure":
+        action = partial(rows.any_playbook, playbook=options.playbook)
+        return run(bed, [(options.playbook, action)], options)
     if verb == "table":
         try:
             return run(bed, [(name, rows.ROWS[name]) for name in rows.TABLE], options)

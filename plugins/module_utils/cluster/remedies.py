@@ -153,7 +153,7 @@ REMEDIES = {
     "other_secret": Remedy(FULL_RESTART),
     "tls_changed": Remedy(f"{FULL_RESTART} -e aether_tls_before={{before}}"),
     "other_tls": Remedy(FULL_RESTART),
-    "ports_turn": BY_HAND,
+    "ports_turn": Remedy(FULL_RESTART),
     "api_open": Remedy(FULL_RESTART),
     "overridden": BY_HAND,
     "masked": BY_HAND,

@@ -13,6 +13,8 @@ exempt:
   - playbooks/monitoring.yml
   - playbooks/thresholds.yml
   # They leave the cluster as it is.
+  - playbooks/authority.yml
+  - playbooks/tasks/cluster_access.yml
   - playbooks/capacity.yml
   - playbooks/check_inventory.yml
   - playbooks/preflight.yml

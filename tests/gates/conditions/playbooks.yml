@@ -6,6 +6,9 @@ playbooks/change_members.yml:
   Leave a cluster alone that a switchover has stopped:
     runs: {aether__plan.plan.stays_stopped: true}
     skips: {aether__plan.plan.stays_stopped: false}
+  Stop if another node has failed:
+    accepts: {aether__batch_variables: [{aether__has_started: true}]}
+    refuses: {aether__batch_variables: [{aether__has_started: true}, {}]}
   Keep the cluster's state on the hosts:
     runs: {aether__stays_stopped: null}
     skips: {aether__stays_stopped: true}

@@ -29,6 +29,11 @@ def quiet(row: Row) -> None:
     row.wait_until_whole()
 
 
+def any_playbook(row: Row, playbook: str) -> None:
+    with row.timed():
+        row.play(playbook)
+
+
 def killed_playbook(row: Row) -> None:
     changes.run_killed(row, row.options.change, row.options.after)
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A client without retries: each second, ten stateless requests and one write of each kind."""
+"""A client without retries: ten stateless requests a second, and a write of each kind in turn."""
 
 from __future__ import annotations
 
@@ -18,8 +18,11 @@ from .deliveries import Deliveries
 from .ledger import Ledger
 
 RATE = 10
-# The tick of each second at which a kind is written.
-TICKS = {"entities": 0, "records": 3, "messages": 6}
+# Writes leave keys in Aether's DHT, and each key makes its repair every 30 s costlier. With one write
+# of each kind a second, that halts five nodes on two cores within half an hour.
+ROUND = 40  # ticks
+# The tick of each round at which a kind is written.
+TICKS = {"entities": 0, "records": 13, "messages": 26}
 
 
 class Traffic:
@@ -55,11 +58,11 @@ class Traffic:
         for tick in itertools.count():
             if self._finished.wait(max(0, began + tick / RATE - time.monotonic())):
                 break
-            if tick % RATE == 0:
+            if tick % ROUND == 0:
                 number = self._ledger.new_number()
             senders = [sender for sender in senders if sender.is_alive()]
             for kind in self._outcomes:
-                if kind == "requests" or TICKS[kind] == tick % RATE:
+                if kind == "requests" or TICKS[kind] == tick % ROUND:
                     senders.append(threading.Thread(target=self._send, args=(kind, number)))
                     senders[-1].start()
         for sender in senders:

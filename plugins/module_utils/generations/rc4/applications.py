@@ -35,7 +35,7 @@ class Applications(Api):
     FLOOR = Floor(instances=3, minimum=2, holds_counts=False, counts_drift=True)
     HAS_NODE_OVERRIDES = False
     HAS_ONE_LOG = HOLDS_SLICES = True
-    OUTAGE_SECONDS = 0  # measured on real nodes; the plan of deploy states it unless it is 0
+    OUTAGE_SECONDS = 1  # measured on real nodes with test-echo
 
     def unloadable(self, manifests: Iterable[Manifest]) -> list[Finding]:
         return list(predictions.unloadable(manifests))

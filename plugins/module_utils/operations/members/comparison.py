@@ -219,8 +219,8 @@ def _when_ports_turn(uptime: float) -> str:
     if hours <= 0:
         when = "has turned both HTTP ports into HTTPS, or is about to"
     return (
-        f"the node runs without TLS. Aether {when}, and plain clients fail from then on. TLS from"
-        " the start prevents that: remove aether_tls: false, and run full_restart or a switchover."
+        f"the node runs without TLS. Aether {when}, and plain clients fail from then on. A full"
+        " restart or a switchover prevents that, unless the inventory has aether_tls: false."
     )
 
 

@@ -1313,7 +1313,6 @@ def tls_switched_off(rc4):
 def without_tls(rc4):
     rc4.drift = {name: {"is_plain": True} for name in rc4.names}
     yield
-    rc4.drift = {}
 
 
 @case("api_open", Rc4)
