@@ -97,7 +97,7 @@ class OperationAction(ActionBase):
     def run_on_host(self, host: RemoteHost, arguments: Data) -> Data:
         """Run the module on a host instead of the controller."""
         secret = arguments.get("cluster_secret")
-        if secret and any("https:" in url for url in as_list(arguments.get("endpoints") or [])):
+        if secret:  # also for plain endpoints, whose ports may have turned
             arguments = {**arguments, "minted_certificates": for_a_host(str(secret))}
         return host.run_task(self, f"pragmatica.aether.{module_of(self._task)}", arguments)
 

@@ -178,10 +178,10 @@ class Client:
         secret = tls.get("cluster_secret") or ""
         has_only_authority = bool(tls.get("ca_path")) and not tls.get("client_cert")
         can_verify = bool(secret) or has_only_authority
-        # One for all connections: creating it is slow.
-        self._verify = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        self._tls = tls
+        self._verify: ssl.SSLContext | None = None
         self.own_files: tuple[str, ...] = ()  # files with our own certificates
-        if can_verify or any(endpoint.url.startswith("https:") for endpoint in self.endpoints):
+        if any(endpoint.url.startswith("https:") for endpoint in self.endpoints):
             self._verify = tls_context(**tls)
             self.own_files = tuple(filter(None, (tls.get("ca_path"), tls.get("client_cert"))))
         self._previous: Client | None = None
@@ -423,20 +423,26 @@ class Client:
             sockets = self._sockets[url]
             new: Connections
             if HTTPX_ERROR:
-                new = StandardConnections(self._verify, sockets)
+                new = StandardConnections(self._context_for(url), sockets)
             else:
-                new = _HttpxConnections(self._httpx_client(), sockets)
+                new = _HttpxConnections(self._httpx_client(self._context_for(url)), sockets)
             self._connections.setdefault(url, new)  # another thread may have been faster
         return self._connections[url]
 
-    def _httpx_client(self) -> httpx.Client:
+    def _context_for(self, url: str) -> ssl.SSLContext:
+        """Creating one is slow, and plain endpoints need it only once their port has turned."""
+        if self._verify is None and url.startswith("https:"):
+            self._verify = tls_context(**self._tls)
+        return self._verify or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+
+    def _httpx_client(self, verify: ssl.SSLContext) -> httpx.Client:
         transport = self._transport
         if self.way and transport is None:
-            transport = httpx.HTTPTransport(verify=self._verify, trust_env=False)
+            transport = httpx.HTTPTransport(verify=verify, trust_env=False)
             backend: Any = _Backend(self.way)
             transport._pool._network_backend = backend  # httpx has no option for it
         try:
-            return httpx.Client(verify=self._verify, trust_env=self._use_proxy, transport=transport)
+            return httpx.Client(verify=verify, trust_env=self._use_proxy, transport=transport)
         except (httpx.InvalidURL, ValueError):  # its text quotes parts of the proxy's password
             message = (
                 "A proxy variable of the environment, such as HTTP_PROXY, has no valid URL. In a"

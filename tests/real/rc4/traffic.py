@@ -18,8 +18,8 @@ from .deliveries import Deliveries
 from .ledger import Ledger
 
 RATE = 10
-# Writes leave keys in Aether's DHT, and each key makes its repair every 30 s costlier. With one write
-# of each kind a second, that halts five nodes on two cores within half an hour.
+# Writes leave keys in Aether's DHT, and each key makes its repair every 30 s costlier. With one
+# write of each kind a second, that halts five nodes on two cores within half an hour.
 ROUND = 40  # ticks
 # The tick of each round at which a kind is written.
 TICKS = {"entities": 0, "records": 13, "messages": 26}

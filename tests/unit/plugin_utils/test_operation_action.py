@@ -37,6 +37,7 @@ FROM_THE_ENVIRONMENT = {
     "client_cert": ("/cert.pem", "/cert.pem"),
     "client_key": ("/key.pem", "/key.pem"),
     "cluster_secret": ("a secret of the cluster", "a secret of the cluster"),
+    "previous_cluster_secret": ("a secret of the cluster", "a secret of the cluster"),
     "minted_certificates": ("bWludGVk Y2hhaW4=", "bWludGVk Y2hhaW4="),
     "validate_certs": ("false", False),
     "use_proxy": ("true", True),

@@ -9,6 +9,7 @@ from __future__ import annotations
 from base64 import b64encode
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
 )
@@ -63,10 +64,10 @@ def test_the_choice_of_the_user_stays(monkeypatch):
     assert ADMIN["key"] in secret_lines(own, api_keys=[ADMIN, VIEWER])
 
 
-def test_it_gets_the_secret_only_if_it_needs_it():
+def test_it_never_gets_the_secret():
     assert SECRET not in secret_lines(api_keys=[ADMIN, VIEWER], cluster_secret=SECRET)
-    assert SECRET in secret_lines(api_keys=[ADMIN, VIEWER], cluster_secret=SECRET, tls=True)
-    assert SECRET in secret_lines(api_keys=[ADMIN], cluster_secret=SECRET)
+    assert SECRET not in secret_lines(api_keys=[ADMIN], cluster_secret=SECRET, tls=False)
+    assert secret_lines(cluster_secret=SECRET) == f'AETHER_API_KEY="{admin_key(SECRET)}"\n'
 
 
 def refusal(lines_of_exporter, keys):

@@ -263,7 +263,8 @@ def test_a_new_private_authority_is_drift(monkeypatch, tmp_path):
     assert member.drift() == "/etc/aether/ca.pem is not as the inventory says."
 
 
-def test_the_port_that_a_booting_node_asks_on_other_members_counts(member):
+def test_the_port_that_a_booting_node_asks_on_other_members_counts(monkeypatch):
+    member = Member(monkeypatch, {**BEFORE, "aether_tls": False})  # with TLS it asks nobody
     assert "ExecStartPre" in member.drift(of_others={"aether_management_port": 9080})
 
 
