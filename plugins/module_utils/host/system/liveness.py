@@ -11,7 +11,7 @@ import socket
 from ...basics.files import read_json
 
 PATIENCE = 2.0  # seconds without an answer until a node counts as hanging
-KEEPER_TRIES = 3  # a keeper has a low priority, and its port is open while it starts
+KEEPER_TRIES = 3  # its port is open while it starts
 LOOPBACK = {"": "127.0.0.1", "0.0.0.0": "127.0.0.1", "::": "::1"}
 QUESTION = b"GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
 
