@@ -49,6 +49,7 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     verb.add_argument("rows", nargs="+", choices=rows.ROWS, metavar="|".join(rows.ROWS))
     verbs.add_parser("table", parents=[measuring], help="reset, measure the usual rows, down")
     verb = verbs.add_parser("series", parents=[measuring], help="measure random rows")
+    verb.add_argument("--largest", type=int, choices=(5, 7), default=7, help="most members")
     verb.add_argument("--count", type=int, default=20)
     verb.add_argument("--rows", nargs="+", choices=rows.IN_SERIES, default=rows.IN_SERIES)
     verb = verbs.add_parser("sh", help="run a shell command on a member or a host")
@@ -149,7 +150,8 @@ def act(bed: Bed, options: argparse.Namespace) -> int:
     if verb == "series":
         options.seed = random.randrange(10000) if options.seed is None else options.seed
         print("seed", options.seed)
-        chosen = rows.series(bed, random.Random(options.seed), options.count, options.rows)
+        chance = random.Random(options.seed)
+        chosen = rows.series(bed, chance, options.count, options.rows, options.largest)
         return run(bed, chosen, options)
     if verb == "sh":
         command = ["sh", "-c", " ".join(options.command)]

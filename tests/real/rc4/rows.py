@@ -18,7 +18,7 @@ from .row import Row
 
 Action = Callable[[Row], None]
 QUIET_SECONDS = 10
-SMALLEST, LARGEST = 3, 7
+SMALLEST = 3
 KILLABLE = ("grow", "shrink", "shrink-leader", "restart", "replace")
 IN_SERIES = (*KILLABLE, "kill", "kill-leader", "host-reboot", "killed-playbook")
 
@@ -58,18 +58,18 @@ TABLE = (
 )
 
 
-def fits(name: str, size: int) -> bool:
+def fits(name: str, size: int, largest: int) -> bool:
     if name == "grow":
-        return size < LARGEST
+        return size < largest
     return size > SMALLEST or not name.startswith("shrink")
 
 
 def series(
-    bed: Bed, chance: random.Random, count: int, names: Sequence[str]
+    bed: Bed, chance: random.Random, count: int, names: Sequence[str], largest: int
 ) -> Iterator[tuple[str, Action]]:
     """Choose each row when the one before has ended, among those that fit the cluster's size."""
     for _ in range(count):
-        possible = [name for name in names if fits(name, len(bed.state.members))]
+        possible = [name for name in names if fits(name, len(bed.state.members), largest)]
         name = chance.choice(possible)
         if name == "killed-playbook":
             killable = [other for other in possible if other in KILLABLE] or ["restart"]
