@@ -36,3 +36,20 @@ def test_the_role_proves_the_client_certificate_of_the_plays_environment(empty_h
     run = hosts.run([play("aether_tls", serial=None, environment=environment)])
     assert "No credentials were written on" in run.failures[0].message
     assert "'client_cert' or 'client_key' lacks its certificate" in run.failures[0].message
+
+
+@pytest.mark.processes
+def test_the_controller_gets_the_ca_once_for_each_secret(empty_hosts, tmp_path):
+    hosts = empty_hosts
+    hosts.variables["aether_access_dir"] = str(tmp_path / "access")
+    folder = tmp_path / "access" / "aether_nodes"
+    certificates = []
+    for secret in ("the first secret of all", "the first secret of all", "the second secret"):
+        hosts.variables["aether_cluster_secret"] = secret
+        run = hosts.run(AUTHORITY)
+        assert run.code == 0, run.output
+        certificates.append((folder / "ca.pem").read_text())
+    assert certificates[0] == certificates[1] != certificates[2]
+    assert "-----BEGIN CERTIFICATE-----" in certificates[2]
+    assert "AETHER_API_KEY=aeth_" in (folder / "cli.env").read_text()
+    assert (folder / "cli.env").stat().st_mode & 0o777 == 0o600

@@ -63,7 +63,7 @@
     - name: Keep a copy of each file that was edited on the host
       pragmatica.aether._aether_edited_files:
         record: "{{ aether_monitoring_config_dir }}/written.json"
-        files: "{{ aether__exporter_files | rejectattr('archive', 'defined') }}"
+        files: "{{ aether__exporter_files | rejectattr('archive', 'defined') | rejectattr('named_by_first_line', 'defined') }}"
         prometheus_files: "{{ aether__rules.files }}"
       register: aether__edited
 

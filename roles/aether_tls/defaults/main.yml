@@ -4,6 +4,7 @@
 ---
 # Described in meta/argument_specs.yml.
 aether_tls: "{{ aether_cluster_secret is truthy }}"
+aether_tls_trust_path: /etc/aether-ca.pem
 aether_node_id: "{{ inventory_hostname }}"
 aether_user_group: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).group }}"
 

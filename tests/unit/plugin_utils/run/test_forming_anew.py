@@ -130,3 +130,19 @@ def test_the_founders_start_together_and_the_joiners_after_them():
     assert starts_at_once(hostvars) == [3, 1]
     assert planned(hostvars, together=True) == FIVE[:3]
     assert planned(hostvars, together=False) == FIVE[3:]
+
+
+@pytest.mark.parametrize(
+    ("variables", "together"),
+    [({}, ["n4", "n5"]), ({"aether_pause": "30"}, []), ({"aether_window": "02:00-04:00"}, [])],
+)
+def test_the_first_two_joiners_start_together_unless_one_may_have_to_wait(variables, together):
+    joiners = ["n4", "n5", "n6", "n7"]
+    steps = [
+        {"node": name, "host": name, "action": "join", "play": 1, "awaits_partner": is_first}
+        for name, is_first in zip(joiners, [True, False, True, False])
+    ]
+    plan = {"at": 1, "api": "rc4", "generation": "rc4", "steps": steps}
+    hostvars = {"n1": {"aether__plan": {"plan": plan}}, "n4": variables}
+    assert planned(hostvars, together=True) == together
+    assert planned(hostvars, together=False) == joiners[len(together) :]

@@ -6,11 +6,14 @@
 
 from __future__ import annotations
 
+import ssl
 from dataclasses import replace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
+from support.clusters.tls_servers import node_context, served
 from support.hosts.launched_hosts import load_launcher
 
 IDS = ("n1-1", "n2-1", "n3-1")
@@ -285,3 +288,16 @@ def test_the_reports_of_members_and_of_a_node_outside_the_cluster(launcher, tmp_
     launch = launcher.rules.joining("n3", reports.values(), [], False)
     assert launch.peers == [f"{host}-1:127.0.0.1:{cluster.ports(host)[1]}" for host in ("n1", "n2")]
     assert not any(report.voters for report in strangers)
+
+
+@pytest.mark.parametrize(("secret", "heard"), [(SECRET, ["n1"]), ("another secret", [])])
+def test_it_follows_a_plain_port_that_has_turned_into_https(launcher, tmp_path, secret, heard):
+    context = node_context(secret, "127.0.0.1")
+    context.verify_mode = ssl.CERT_NONE
+    server = served(context)
+    (tmp_path / "ca.pem").write_text(minting.authority_certificate(SECRET))
+    url = f"http://127.0.0.1:{server.server_address[1]}"
+    members = launcher.members.Members(SECRET, tmp_path / "ca.pem")
+    reports = members.reports([launcher.files.Listed("n1", "", url, url)])
+    server.shutdown()
+    assert [report.id for report in reports] == heard

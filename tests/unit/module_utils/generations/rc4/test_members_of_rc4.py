@@ -7,6 +7,7 @@
 import itertools
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
@@ -444,6 +445,23 @@ def test_no_member_stops_while_another_has_a_damaged_copy(formed):
         assert "copy_damaged" in codes(failure(site.task, node, name=other, state=state))
     assert "copy_damaged" in codes(failure(site.task, drain, name=other))
     assert site.ids() == previous_ids and not site.world.unit(other).is_held()
+
+
+def test_a_member_that_only_the_controller_cannot_reach_passes_the_gate_too(formed, monkeypatch):
+    site = formed(5, **WITH_DATA)
+    damaged = site.damage_a_copy(ORDERS)
+    other = max(set(site.names) - {damaged, site.leader()})
+    probe = site._probe
+
+    def without_other(endpoint, *request, **options):
+        if endpoint.name == other:
+            raise EndpointTrouble("down", "no connection")
+        return probe(endpoint, *request, **options)
+
+    monkeypatch.setattr(site, "_probe", staticmethod(without_other))
+    site.touched.clear()
+    assert failure(site.task, node, name=other, state="restarted").kind == "refused"
+    assert site.touched == []
 
 
 def test_a_restart_ends_only_when_the_new_copies_are_filled(formed):
