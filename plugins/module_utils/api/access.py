@@ -24,7 +24,8 @@ WRONG_KEY = 403
 
 class HasStatus(Protocol):
     @property
-    def status(self) -> int: ...
+    def status(self) -> int:
+        """The HTTP status."""
 
 
 Answer = TypeVar("Answer", bound=HasStatus)

@@ -63,8 +63,10 @@
     - name: Keep a copy of each file that was edited on the host
       pragmatica.aether._aether_edited_files:
         record: "{{ aether_monitoring_config_dir }}/written.json"
-        files: "{{ aether__exporter_files | rejectattr('archive', 'defined') | rejectattr('named_by_first_line', 'defined') }}"
+        files: "{{ aether__single_files | rejectattr('named_by_first_line', 'defined') }}"  # not the CA
         prometheus_files: "{{ aether__rules.files }}"
+      vars:
+        aether__single_files: "{{ aether__exporter_files | rejectattr('archive', 'defined') }}"
       register: aether__edited
 
     - name: Name the copies of edited files
