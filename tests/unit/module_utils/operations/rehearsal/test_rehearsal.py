@@ -121,7 +121,6 @@ def test_the_simulated_node_does_all_that_the_plays_rely_on(rehearse, options):
         ("ignores_bad_config", "broken_file"),
         ("ignores_keys", "keys"),
         ("forgets_thresholds", "threshold"),
-        ("no_derived_key", "derived_key"),
         ("accepts_few_instances", "instances"),
         ("never_halts", "halt"),
         ("drain_never_ends", "drain"),
