@@ -72,6 +72,7 @@ class Rehearsal:
             "user_group": USER,
             "cluster_name": "rehearsal",
             "cluster_secret": self.secret,
+            "tls": self.api == "rc4",  # earlier builds form no cluster with it
             "api_keys": [{"name": "rehearsal", "key": self.api_key, "role": "ADMIN"}],
         }
         entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(self.names)]

@@ -177,3 +177,9 @@ def test_a_node_that_cannot_start_shows_its_last_words(rehearse, options):
     form = rehearse()["by_name"]["form"]
     assert form["result"] == "bad" and "n1 has ended with 65" in form["evidence"]
     assert "refusing to start" in form["evidence"]
+
+
+@pytest.mark.parametrize(("api", "has_tls"), [("rc4", True), ("v1", False)])
+def test_only_nodes_that_can_form_with_tls_get_it(api, has_tls):
+    nodes = Rehearsal({}, api).options()["nodes"]
+    assert {node["tls"] for node in nodes} == {has_tls}
