@@ -60,6 +60,7 @@ OTHER = {
     "aether_jar_sha256": "f" * 64,
     "aether_java_options": ["-Xss4m"],
     "aether_repositories": ["builtin"],
+    "aether_tls": False,
 }
 FILES = ["aether_jar", "aether_tls_ca", "aether_tls_cert", "aether_tls_key", "aether_tls_own_ca"]
 EXCEPTIONS = {
