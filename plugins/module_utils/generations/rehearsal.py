@@ -11,7 +11,7 @@ from collections.abc import Callable
 from ..api.recording import RecordingClient
 from ..basics.errors import Data, Options
 from ..basics.release import ALPHA, RC4
-from ..host.scratch import Runner
+from ..host.scratch import Runner, url_of
 from ..operations.rehearsal.cluster import ScratchCluster
 from ..operations.rehearsal.rows import rehearse
 from .alpha import rehearsal as alpha
@@ -29,11 +29,13 @@ def run(params: Options, runner: Runner, folder: str, say: Callable[[str], None]
     ``folder``: has the JAR, and gets the saved state. ``say``: gets a line for each step.
     """
     nodes = params["nodes"]
-    connection = {name: params[name] for name in ("api", "api_key", "cluster_secret")}
-    connection["endpoints"] = ["%(name)s=http://127.0.0.1:%(port)d" % node for node in nodes]
+    # Without the secret: making a certificate from it needs a library that the host may lack.
+    connection = {name: params[name] for name in ("api", "api_key")}
+    connection["endpoints"] = [f"{node['name']}={url_of(node)}" for node in nodes]
     with Session(connection, progress=say, folder=folder) as session:
         client = session.client = RecordingClient(session.endpoints, params["api_key"])
         generation = session.generation.name
         launcher = LAUNCHERS.get(generation)
-        cluster = ScratchCluster(runner, nodes, session, launcher, params["adapter"])
+        secret, adapter = params["cluster_secret"], params["adapter"]
+        cluster = ScratchCluster(runner, nodes, session, secret, launcher, adapter)
         return rehearse(ROWS[generation], cluster, client)

@@ -236,11 +236,15 @@ class Scratch:
             raise AetherError("no_scratch", old_systemd(self.module.run_command) or text)
 
 
+def url_of(node: Node) -> str:
+    """Return the address of the management port."""
+    return "%s://127.0.0.1:%d" % ("https" if node["tls"] else "http", node["port"])
+
+
 def probe(node: Node) -> int | None:
     """The status of a request without a key. None without an answer."""
-    url = "%s://127.0.0.1:%d" % ("https" if node["tls"] else "http", node["port"])
     try:
-        return send(url, PROBE_TIMEOUT, 0, "GET", node["probe_path"])[0]
+        return send(url_of(node), PROBE_TIMEOUT, 0, "GET", node["probe_path"])[0]
     except (OSError, HTTPException):
         return None
 

@@ -42,6 +42,7 @@ STATES = {"join": "started", "stop": "stopped"}
 class ScratchCluster:
     """``available``: nodes as _aether_scratch takes them. Each start sets their id and peer list.
 
+    ``secret``: the cluster secret of the nodes.
     ``launcher``: returns how a joiner starts, where its host chooses that and not the plan.
     ``adapter``: the source of the admission adapter, where the nodes need one.
 
@@ -55,11 +56,13 @@ class ScratchCluster:
         runner: Runner,
         available: Sequence[Node],
         session: Session,
+        secret: str,
         launcher: Callable[[ScratchCluster, str], Step] | None = None,
         adapter: str = "",
     ):
         self.runner = runner
         self.session = session
+        self.secret = secret
         self.launcher = launcher
         self.adapter = adapter
         self.available = {node["name"]: node for node in available}

@@ -86,7 +86,7 @@ def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClie
         exchanges[row.name] = client.take_exchanges()
     cluster.stop_all(patience=0.0)
     found = list(tried.values())
-    secrets = [cluster.session.params[name] for name in ("api_key", "cluster_secret")]
+    secrets = [cluster.session.params["api_key"], cluster.secret]
     record = {"exchanges": exchanges, "processes": [_shortened(o) for o in cluster.outputs]}
     return {
         "rows": Redactor(secrets).document(found),

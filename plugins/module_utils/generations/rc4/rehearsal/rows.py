@@ -61,7 +61,7 @@ def refuse_broken_file(cluster: ScratchCluster) -> str:
 
 def accept_derived_key(cluster: ScratchCluster) -> str:
     session = cluster.session
-    headers = {"X-API-Key": admin_key(session.params["cluster_secret"])}
+    headers = {"X-API-Key": admin_key(cluster.secret)}
     for endpoint in session.endpoints:
         answer = session.client.probe(endpoint, "GET", "/api/v1/whoami", headers=headers)
         expect(answer.status == 200, f"{endpoint.name} answers it with {answer.status}.")

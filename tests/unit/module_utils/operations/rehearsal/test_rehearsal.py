@@ -65,8 +65,11 @@ class Nodes:
 
     def exchange(self, endpoint, method, path, content, headers, most):
         node = self.world.running.get(endpoint.name)
-        if node and node.settings.management_port != urlsplit(endpoint.url).port:
+        url = urlsplit(endpoint.url)
+        if node and node.settings.management_port != url.port:
             raise ConnectionRefusedError
+        if node and node.settings.tls != (url.scheme == "https"):
+            raise ConnectionResetError
         response = self.world.request(endpoint.name, method, path, content or b"", headers)
         body = response.body if isinstance(response.body, str) else json.dumps(response.body)
         return response.status, body.encode()
