@@ -3,9 +3,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.core.config.Configurator;
 import org.pragmatica.aether.environment.CloudConfig;
 import org.pragmatica.aether.environment.ComputeProvider;
 import org.pragmatica.aether.environment.EnvironmentIntegration;
@@ -17,6 +20,16 @@ import org.pragmatica.lang.Result;
 
 /** The admission adapter. It admits the id NAME-N if a line of the list of members begins with NAME. */
 public class OwnHosts implements EnvironmentIntegrationFactory, EnvironmentIntegration {
+    // The first leader logs and prints the ADMIN key, and no setting of Aether stops the second.
+    static {
+        Configurator.setLevel("org.pragmatica.aether.node.BootstrapAdminKeyRegistrar", Level.ERROR);
+        System.setOut(new PrintStream(System.out, true, System.out.charset()) {
+            @Override public void println(String text) {
+                super.println(String.valueOf(text).replaceAll("aeth_[A-Za-z0-9_-]{43}", "(hidden)"));
+            }
+        });
+    }
+
     @Override public String providerName() { return "own-hosts"; }
     @Override public Result<EnvironmentIntegration> create(CloudConfig config) { return Result.success(this); }
     @Override public Option<ComputeProvider> compute() { return Option.none(); }

@@ -18,6 +18,7 @@ from pathlib import Path
 from hosts import SandboxError
 
 from . import nodes, plays
+from .access import ADMIN_KEY, SECRET
 from .bed import Bed, RowFailed
 from .ledger import Ledger
 from .read_back import read_back
@@ -99,6 +100,9 @@ def measure(
     if any(count["missing"] for count in writes.values()):
         fault = "; ".join(filter(None, [fault, f"writes are missing, see {failures}"]))
     bed.keep_journals(row.log, began)
+    for log in sorted(row.log.parent.glob(f"{row.log.stem}.*")):
+        if any(secret in log.read_text() for secret in (SECRET, ADMIN_KEY)):
+            fault = "; ".join(filter(None, [fault, f"{log} has a secret"]))
     record = {
         "row": name,
         "at": time.strftime("%FT%T", time.localtime(began)),

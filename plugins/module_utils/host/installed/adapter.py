@@ -58,5 +58,6 @@ def compile_adapter(run: Run, java: str, release: Path, source: str) -> None:
 def _move_files(staged: Path, folder: Path) -> None:
     """A node that starts meanwhile finds each file whole."""
     (folder / SERVICE).parent.mkdir(parents=True, exist_ok=True)
-    for name in ("OwnHosts.class", SERVICE, SOURCE):
+    classes = sorted(path.name for path in staged.glob("*.class"))  # an inner one comes first
+    for name in (*classes, SERVICE, SOURCE):
         (staged / name).replace(folder / name)

@@ -23,7 +23,8 @@ def java(words, errors="", modules="java.base@25\njdk.compiler@25\n"):
         return 0, modules, ""
     if errors:
         return 1, "", errors
-    Path(words[words.index("-d") + 1], "OwnHosts.class").write_bytes(Path(words[-1]).read_bytes())
+    for name in ("OwnHosts.class", "OwnHosts$1.class"):
+        Path(words[words.index("-d") + 1], name).write_bytes(Path(words[-1]).read_bytes())
     return 0, "", ""
 
 
@@ -33,6 +34,7 @@ def test_the_adapter_lies_beside_its_jar(tmp_path):
     compile_adapter(java, "java", tmp_path, "second")
     assert compiled_source(tmp_path) == "second"
     assert (tmp_path / "admission/OwnHosts.class").read_text() == "second"
+    assert (tmp_path / "admission/OwnHosts$1.class").read_text() == "second"
     assert (tmp_path / "admission" / SERVICE).read_text() == "OwnHosts\n"
     assert [path.name for path in tmp_path.iterdir()] == ["admission"]
 
