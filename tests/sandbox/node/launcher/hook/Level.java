@@ -1,0 +1,7 @@
+// Copyright: Contributors to the pragmatica.aether project
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+package org.apache.logging.log4j;
+
+public enum Level { ERROR }
