@@ -36,6 +36,6 @@ def run(params: Options, runner: Runner, folder: str, say: Callable[[str], None]
         client = session.client = RecordingClient(session.endpoints, params["api_key"])
         generation = session.generation.name
         launcher = LAUNCHERS.get(generation)
-        secret, adapter = params["cluster_secret"], params["adapter"]
-        cluster = ScratchCluster(runner, nodes, session, secret, launcher, adapter)
+        secret = params["cluster_secret"]
+        cluster = ScratchCluster(runner, nodes, session, secret, launcher, params["adapter"])
         return rehearse(ROWS[generation], cluster, client)

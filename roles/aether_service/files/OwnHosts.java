@@ -20,7 +20,7 @@ import org.pragmatica.lang.Result;
 
 /** The admission adapter. It admits the id NAME-N if a line of the list of members begins with NAME. */
 public class OwnHosts implements EnvironmentIntegrationFactory, EnvironmentIntegration {
-    // The first leader logs and prints the ADMIN key, and no setting of Aether stops the second.
+    // Keep the ADMIN key out of the journal. The first leader logs it, and also prints it to System.out.
     static {
         Configurator.setLevel("org.pragmatica.aether.node.BootstrapAdminKeyRegistrar", Level.ERROR);
         System.setOut(new PrintStream(System.out, true, System.out.charset()) {

@@ -58,6 +58,7 @@ def compile_adapter(run: Run, java: str, release: Path, source: str) -> None:
 def _move_files(staged: Path, folder: Path) -> None:
     """A node that starts meanwhile finds each file whole."""
     (folder / SERVICE).parent.mkdir(parents=True, exist_ok=True)
-    classes = sorted(path.name for path in staged.glob("*.class"))  # an inner one comes first
+    # OwnHosts$1.class sorts first, so it is in place before the class that loads it.
+    classes = sorted(path.name for path in staged.glob("*.class"))
     for name in (*classes, SERVICE, SOURCE):
         (staged / name).replace(folder / name)
