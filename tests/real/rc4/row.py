@@ -86,7 +86,9 @@ def measure(
 ) -> bool:
     row = Row(bed, options, bed.new_log(name), Ledger(bed), chance)
     failures = row.log.with_suffix(".client.log")
-    began, size, fault = time.time(), len(bed.state.members), ""
+    began = time.time()
+    size = len(bed.state.members)
+    faults = []
     row.note(name)
     print(f"{time.strftime('%T')} {name}: {row.log}", flush=True)
     with Traffic(bed, row.ledger, failures) as traffic:
@@ -94,15 +96,17 @@ def measure(
             action(row)
             time.sleep(LINGER if bed.state.applications else 0)
         except (RowFailed, SandboxError) as error:
-            fault = str(error)
+            faults.append(str(error))
     with row.timed("read_back_seconds"):
         writes = read_back(bed, row.ledger, failures) if row.is_readable else {}
     if any(count["missing"] for count in writes.values()):
-        fault = "; ".join(filter(None, [fault, f"writes are missing, see {failures}"]))
+        faults.append(f"writes are missing, see {failures}")
     bed.keep_journals(row.log, began)
     for log in sorted(row.log.parent.glob(f"{row.log.stem}.*")):
-        if any(secret in log.read_text() for secret in (SECRET, ADMIN_KEY)):
-            fault = "; ".join(filter(None, [fault, f"{log} has a secret"]))
+        logged = log.read_text()
+        if SECRET in logged or ADMIN_KEY in logged:
+            faults.append(f"{log} has a secret")
+    fault = "; ".join(faults)
     record = {
         "row": name,
         "at": time.strftime("%FT%T", time.localtime(began)),
