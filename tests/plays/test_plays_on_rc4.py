@@ -10,6 +10,7 @@ import re
 
 from lab import ROOT
 from lab_rc4 import Rc4Lab
+from simrc4.settings import derived_key
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 THREE = FIVE[:3]
@@ -19,6 +20,19 @@ OF_LAUNCHER = (
     "/opt/aether/current/admission/OwnHosts.class",
     "/var/lib/aether/launches.json",
 )
+PRINTING_LEADER = """
+void main(String[] lines) {
+    new OwnHosts();
+    System.out.println(String.join("\\n", lines));
+}
+"""
+
+
+def print_with_adapter(lab, *lines):
+    """Return what a JVM prints for these lines once it has loaded the installed adapter."""
+    lab.pool.exec("n1", "tee", "/tmp/Leader.java", input=PRINTING_LEADER)
+    class_path = "/opt/aether/current/aether-node.jar:/opt/aether/current/admission"
+    return lab.pool.exec("n1", "java", "-cp", class_path, "/tmp/Leader.java", *lines).stdout
 
 
 def drain_playbook(lab):
@@ -55,6 +69,8 @@ def test_a_cluster_grows_shrinks_and_leaves_nothing(tmp_path):
 def test_members_return_after_a_crash_a_restart_and_a_drain(tmp_path):
     with Rc4Lab("t-rc4", THREE, tmp_path, streams=ENTITIES) as lab, lab.watched():
         lab.play("site")
+        printed = print_with_adapter(lab, "before", derived_key("secret"), "after")
+        assert printed.splitlines() == ["before", "(hidden)", "after"]
         lab.release_shop(THREE)
 
         lab.crash("n3")
