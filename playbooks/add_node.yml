@@ -6,7 +6,7 @@
 # peer list, because a node reads that list only when it starts.
 #
 # On 1.0.0-rc4, no member restarts: the cluster opens two seats, and two new nodes take them.
-# plugins/module_utils/generations/rc4/live_change.py orders these steps.
+# plugins/module_utils/cluster/members/live_change.py orders these steps.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.

@@ -7,7 +7,7 @@
 # not be in the inventory. To delete the node's files from its host, add -e aether_purge=true.
 #
 # On 1.0.0-rc4, no member restarts: two members stop, one after the other, and their seats close.
-# plugins/module_utils/generations/rc4/live_change.py orders these steps.
+# plugins/module_utils/cluster/members/live_change.py orders these steps.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.

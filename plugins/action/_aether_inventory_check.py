@@ -17,9 +17,9 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.cluster.count_rule import VARIABLE as COUNTS
+from ..module_utils.cluster.applications.count_rule import VARIABLE as COUNTS
 from ..module_utils.host.config.configuration import past_limits
-from ..module_utils.operations.members.steps import UPGRADES
+from ..module_utils.operations.members.plan.steps import UPGRADES
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
 from ..plugin_utils.core_version import too_old

@@ -9,7 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.cluster.host import fields_in, read_hosts
+from ..module_utils.cluster.members.host import fields_in, read_hosts
 from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
 from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.firewall.findings import lines_of_plan

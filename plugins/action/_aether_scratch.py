@@ -12,7 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.causes import explain
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.cluster.member_step import MemberStep
+from ..module_utils.cluster.members.member_step import MemberStep
 from ..module_utils.host.scratch import last_words
 from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.inventory.cluster import Inventory

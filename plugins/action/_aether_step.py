@@ -13,7 +13,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.cluster.member_step import MemberStep
+from ..module_utils.cluster.members.member_step import MemberStep
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import Variables
 from ..plugin_utils.plain import plain

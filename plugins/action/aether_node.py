@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..module_utils.basics.errors import AetherError, Data
-from ..module_utils.cluster.member_step import MemberStep
+from ..module_utils.cluster.members.member_step import MemberStep
 from ..module_utils.operations.session import Session
 from ..module_utils.run_operation import failure
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost

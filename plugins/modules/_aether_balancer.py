@@ -21,7 +21,7 @@ options:
     choices: [out, in]
     default: out
   graceful:
-    description: The fields of C(Graceful) in C(module_utils/cluster/member_step.py).
+    description: The fields of C(Graceful) in C(module_utils/cluster/members/member_step.py).
     type: dict
     required: true
   wait:
@@ -50,7 +50,7 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 
 EXAMPLES = "\n# Private.\n"
 
-from ..module_utils.operations.members import balancer
+from ..module_utils.operations.members.step import balancer
 from ..module_utils.run_operation import run_module
 
 if __name__ == "__main__":

@@ -155,7 +155,7 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 EXAMPLES = "\n# Private.\n"
 
 from ..module_utils.run_operation import run_module
-from ..module_utils.operations.members import plan_info
+from ..module_utils.operations.members.plan import plan_info
 
 if __name__ == "__main__":
     run_module(plan_info)

@@ -65,11 +65,11 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.options import options, with_defaults
-from ..module_utils.generations import rehearsal
 from ..module_utils.host.installed.written_files import FILE
 from ..module_utils.host.scratch import NODE, Scratch
 from ..module_utils.host.system.runtimes import find_java
 from ..module_utils.operations.ending import end_with_reader
+from ..module_utils.operations.rehearsal import run as rehearsal
 
 LONGEST = 3600.0  # seconds, after which systemd ends the nodes by itself
 ARGUMENT_SPEC = {

@@ -269,7 +269,7 @@ from ..module_utils.api.redaction import scrubbed
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.basics.waiting import wait_for
-from ..module_utils.generations.rc4.ids import name_in
+from ..module_utils.cluster.members.ids import name_in
 from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, with_identity
 from ..module_utils.host.installed.drop_in_changes import note_start
 from ..module_utils.host.installed.launcher_files import (

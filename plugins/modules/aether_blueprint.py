@@ -5,7 +5,7 @@
 
 # The action plugin of this name runs the module's code on the controller. That code is in plugins/:
 #   ARGUMENT_SPEC and run()     module_utils/operations/applications/blueprint.py
-#   the plan and its refusals   module_utils/cluster/slice_plan.py
+#   the plan and its refusals   module_utils/cluster/applications/slice_plan.py
 #   sending and waiting         module_utils/operations/applications/executor.py
 #   the connection options      module_utils/api/connection.py
 

@@ -4,9 +4,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The action plugin of this name runs the module's code on the controller. That code is in plugins/:
-#   ARGUMENT_SPEC and run()     module_utils/operations/members/drain.py
+#   ARGUMENT_SPEC and run()     module_utils/operations/members/step/drain.py
 #   the drain and its rollback  module_utils/generations/alpha/drains/drain.py
-#   the same on 1.0.0-rc4       module_utils/generations/rc4/drain.py
+#   the same on 1.0.0-rc4       module_utils/operations/members/step/draining.py
 #   one member at a time        action/aether_drain.py
 #   the connection options      module_utils/api/connection.py
 
@@ -238,7 +238,7 @@ intent:
     restore: {"org.example:cart:1.0.0": {from: 3, to: 2}}
 """
 
-from ..module_utils.operations.members import drain
+from ..module_utils.operations.members.step import drain
 from ..module_utils.run_operation import run_module
 
 

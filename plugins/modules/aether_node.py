@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The action plugin of this name runs the module's code on the controller. That code is in plugins/:
-#   ARGUMENT_SPEC and run()     module_utils/operations/members/node.py
+#   ARGUMENT_SPEC and run()     module_utils/operations/members/step/node.py
 #   starts and stops            module_utils/generations/*/node_change.py
 #   one member at a time        action/aether_node.py
 #   the connection options      module_utils/api/connection.py
@@ -256,7 +256,7 @@ history:
     waits: [{at: 1767225602.1, seconds: 3.2, for: "n3: does not answer yet"}]
 """
 
-from ..module_utils.operations.members import node
+from ..module_utils.operations.members.step import node
 from ..module_utils.run_operation import run_module
 
 

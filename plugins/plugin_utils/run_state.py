@@ -15,8 +15,8 @@ from functools import cached_property
 from typing import Any
 
 from ..module_utils.basics.host_state import HostState
-from ..module_utils.cluster.host import fields_in
-from ..module_utils.cluster.plan import Step
+from ..module_utils.cluster.members.host import fields_in
+from ..module_utils.cluster.members.plan import Step
 from .ansible_compat.variables import raw_variables
 
 Result = Mapping[str, Any]

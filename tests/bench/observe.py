@@ -30,7 +30,7 @@ import asyncio, json, sys
 sys.path.insert(0, %(tests)r)
 from support.clusters.builders import member
 from support.clusters.fakes import spoken
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 names = ["n%%d" %% number for number in range(1, %(size)d + 1)]
 asked = [0]

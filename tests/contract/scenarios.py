@@ -14,7 +14,7 @@ import time
 from typing import Callable, Dict, List, NamedTuple, Tuple
 
 from simnode.testing import SimCluster, free_ports
-from simnode.tls import Certificate
+from simrc4.tls import Certificate
 
 FACTOR = 0.045
 FOUNDERS = ["node1", "node2", "node3"]

@@ -35,7 +35,7 @@ from simnode.node import Node
 from simnode.settings import read
 from simnode.switches import load
 from simnode.testing import PATIENCE, free_ports
-from simnode.tls import Certificate
+from simrc4.tls import Certificate
 
 SIMNODE = Path(__file__).resolve().parents[1] / "sandbox" / "node" / "simnode"
 FACTOR = 0.15

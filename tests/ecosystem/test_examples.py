@@ -22,7 +22,7 @@ import pytest
 import yaml
 from environments import CORES, ROOT, core
 from support.files.example_files import SHOP, make_files
-from simnode.http import Response
+from simrc4.http import Response
 from simnode.testing import SimCluster, with_application
 
 MODULES = sorted((ROOT / "plugins" / "modules").glob("aether_*.py"))

@@ -12,7 +12,7 @@ import re
 import pytest
 from host_services import UNIT
 from local_hosts import play
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 pytestmark = pytest.mark.processes
 

@@ -10,7 +10,7 @@ import os
 
 import pytest
 from host_services import UNIT
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 
 def management_ports(hosts):

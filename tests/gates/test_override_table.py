@@ -19,7 +19,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.layout import folder_ending
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.lineage import version_from
 from local_hosts import LocalHosts
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 from support.clusters.routed import artifact, blueprint
 from support.files.python_tools import ROOT
 from support.files.slice_jars import blueprint_jar, slice_jar

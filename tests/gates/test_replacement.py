@@ -5,7 +5,7 @@
 """The tasks of replace_node when one of three members gets a new address."""
 
 import pytest
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 from support.plays.gate_checks import deploy_cart
 
 CHANGE = "Change the member and wait for sync"

@@ -8,7 +8,7 @@ from contextlib import closing
 
 import pytest
 from local_hosts import LocalHosts, play
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 from support.plays.gate_checks import deploy_cart
 
 RESTART = "pragmatica.aether.rolling_restart"

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 from local_hosts import LocalHosts, play
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 WARNING = "continues without the inventory's JAR"
 

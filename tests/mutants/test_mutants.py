@@ -39,7 +39,7 @@ DECISIONS = {
         tests=("test_changes.py", "test_growth.py", "test_step_limits.py"),
     ),
     "dead_members": Decision(
-        sources=("cluster/full_restart.py", "members/dead_nodes.py"),
+        sources=("cluster/members/full_restart.py", "members/dead_nodes.py"),
         tests=("test_restarting.py", "test_dead_nodes.py", "test_full_restart_plan.py"),
     ),
     "run_end": Decision(

@@ -35,7 +35,7 @@ import yaml
 from inventories import as_json
 from sampler import RUNBOOK, V1, Sampler
 from simnode.switches import Switches
-from simnode.tls import Certificate
+from simrc4.tls import Certificate
 
 ROOT = Path(__file__).resolve().parents[2]
 BLUEPRINT = (ROOT / "tests" / "sandbox" / "blueprint.toml").read_text(encoding="utf-8")

@@ -28,7 +28,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render import (
 )
 from client import send
 from loopback import wait_until
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 GROUP = "aether_nodes"
 STARTS_WITHIN = 90  # seconds until the first scrape

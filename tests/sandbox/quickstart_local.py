@@ -28,7 +28,7 @@ from quickstart_steps import FIVE, ROOT, THREE, Progress, play
 from request_shares import measure_shares, share_lines
 from sampler import Sampler
 from simnode.repository import path_of
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 HOME = ROOT / ".dev" / "quickstart-local"
 LOCK = HOME / "lock"

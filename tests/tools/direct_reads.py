@@ -25,8 +25,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.exchange imp
     Incoming,
     Outgoing,
 )
-from simnode.http import Request, Response, answer_at_once
-from simnode.testing import SimCluster
+from simrc4.http import Request, Response, answer_at_once
 from virtual_waits import CLOCK, ThreadsOnDemand
 
 LOOPBACK = "127.0.0.1"
@@ -79,16 +78,3 @@ def connect_client(patch: pytest.MonkeyPatch, client_class: Any = Client) -> Non
 
     patch.setattr(client_class, "_connections_to", connections_to)
     patch.setattr(sys.modules[client_class.__module__], "ThreadPoolExecutor", ThreadsOnDemand)
-
-
-def connect_tests(patch: pytest.MonkeyPatch) -> None:
-    """The same for the requests of the tests themselves."""
-    real = SimCluster._exchange
-
-    def exchange(cluster, method, url, data, headers, timeout):
-        response = read_directly(method, url, headers)
-        if response is None:
-            return real(cluster, method, url, data, headers, timeout)
-        return response.status, response.content().decode(), response.content_type
-
-    patch.setattr(SimCluster, "_exchange", exchange)

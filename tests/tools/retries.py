@@ -31,10 +31,9 @@ ACCELERATED = "an accelerated simulated cluster can miss its moment on a busy ma
 ON_HOSTS = "sandbox hosts share the processors, and their nodes have short timeouts"
 REAL_CLOCK = "it waits or measures by the real clock, which runs on while the machine is busy"
 TIMED = {
-    "simnode.testing.SimCluster": ACCELERATED,
     "simrc4.testing.Cluster": ACCELERATED,
     "hosts.Pool": ON_HOSTS,
-    "simnode.ports.free_ports": "it listens on real ports, and waits for answers there",
+    "simrc4.free_ports.free_ports": "it listens on real ports, and waits for answers there",
     "time.monotonic": REAL_CLOCK,
     "time.sleep": REAL_CLOCK,
 }

@@ -15,7 +15,6 @@ from virtual_waits import virtual_time
 
 TESTS = Path(__file__).resolve().parents[1]
 FOLDERS = (f"{TESTS}/unit/", f"{TESTS}/released/", f"{TESTS}/contract/")
-TIME_FACTOR = 0.04  # of most simulated clusters
 
 
 def has_virtual_time(item: pytest.Item) -> bool:
@@ -31,23 +30,12 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
     with virtual_time() as clock, pytest.MonkeyPatch.context() as patch:
         direct_reads.connect_client(patch)
-        direct_reads.connect_tests(patch)
         _replace_real_watcher()
-        _scale_wait_for_repeated_writes(patch)
         try:
             return (yield)
         finally:
             if not (nextitem and nextitem.path == item.path and has_virtual_time(nextitem)):
                 clock.end_threads()
-
-
-def _scale_wait_for_repeated_writes(patch: pytest.MonkeyPatch) -> None:
-    """Simulated nodes run quicker, and no answer of theirs ends this wait early."""
-    from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (  # noqa: E501
-        repeated_writes,
-    )
-
-    patch.setattr(repeated_writes, "REPEATED_WITHIN", repeated_writes.REPEATED_WITHIN * TIME_FACTOR)
 
 
 def _replace_real_watcher() -> None:

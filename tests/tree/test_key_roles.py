@@ -15,15 +15,17 @@ from unittest.mock import MagicMock
 import jinja2
 import pytest
 import yaml
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
     Document,
     Slice,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import SlicePlan
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.slice_plan import (
+    SlicePlan,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     slice_rules as april_rules,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4 import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     slice_rules as rc4_rules,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import for_all
@@ -51,7 +53,7 @@ FIXED_DEMANDS = {
 OTHER_DEMANDS = {
     "generations/alpha/instances/applying.py": ["'ADMIN'"],
     "operations/applications/planning.py": ["session.slice_rules.role_for(plan)"],
-    "operations/members/plan_info.py": ["params['key_role']"],
+    "operations/members/plan/plan_info.py": ["params['key_role']"],
     "operations/members/preflight.py": ["params['key_role']"],
     "operations/state/for_all.py": ["role"],
 }
@@ -123,7 +125,7 @@ def test_each_check_of_the_key_has_its_row():
                 name = str(path.relative_to(folder))
                 demands.setdefault(name, []).append(ast.unparse(node.args[0]))
     by_table = {name: [repr(TABLE[task].april)] for name, task in FIXED_DEMANDS.items()}
-    by_table["generations/rc4/held_counts.py"] = [repr(TABLE[NEW_MINIMUM].rc4)]
+    by_table["operations/applications/held_counts.py"] = [repr(TABLE[NEW_MINIMUM].rc4)]
     assert demands == by_table | OTHER_DEMANDS
     shared = [TABLE[task] for name, task in FIXED_DEMANDS.items() if name.startswith("operations")]
     assert [row.rc4 for row in shared] == [row.april for row in shared]

@@ -11,7 +11,7 @@ from dataclasses import fields
 
 import pytest
 import yaml
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     Graceful,
     MemberStep,
 )

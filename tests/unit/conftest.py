@@ -15,7 +15,6 @@ import os
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import written_files
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -24,11 +23,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     follow,
     migrate,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    arrival,
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     plan_info,
 )
-from simnode.testing import SimCluster
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
+    arrival,
+)
+from support.clusters.rc4_members import Members
 from support.hosts.keeper_hosts import keeper_program
 from support.hosts.service_machine import Machine
 from support.hosts.watching import load
@@ -54,7 +55,6 @@ def quick_plans(quick, monkeypatch):
 
 @pytest.fixture
 def quick_restarts(quick, monkeypatch):
-    monkeypatch.setattr(node_change, "GATE_TIMEOUT", 1.0)
     monkeypatch.setattr(arrival, "OUT_OF_SYNC_AFTER", 0.3)
 
 
@@ -83,9 +83,9 @@ def quick_deployments_on_rc4(quick_checks, monkeypatch):
 
 
 @pytest.fixture(scope="module")
-def three():
+def three(tmp_path_factory):
     """Three simulated members, which the tests of a file share."""
-    with SimCluster(3) as cluster:
+    with Members(tmp_path_factory.mktemp("three")) as cluster:
         cluster.start_all()
         yield cluster
 

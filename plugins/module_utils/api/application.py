@@ -19,7 +19,7 @@ from typing import Any, TypeVar
 
 from ..basics.errors import AetherError
 from ..basics.option_names import named
-from ..cluster.answers import Answered
+from ..cluster.applications.answers import Answered
 from .client import Answer, Client, Endpoint, EndpointTrouble, NoConnection
 from .redaction import query_secrets, quoted_forms, scrubbed, without_credentials, without_query
 from .untrusted import Cleaner

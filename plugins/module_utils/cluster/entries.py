@@ -17,9 +17,9 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from .applications.placement import FAILED, LEAVING, LOADED
+from .applications.stale_calls import StaleCall, stale_calls
 from .model import ACTIVE, Instance, View
-from .placement import FAILED, LEAVING, LOADED
-from .stale_calls import StaleCall, stale_calls
 
 OLD_AFTER = 20.0  # seconds for which an entry may lag behind its node
 PROVEN_AFTER = 0.9  # seconds; two looks, one second apart, show it

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from ..basics.errors import Data
 from ..basics.findings import WARNING, Finding
-from .load import THRESHOLDS
+from .load.member_load import THRESHOLDS
 
 MEGABYTE = 2**20
 SAMPLES = 7200  # of each member, one a second

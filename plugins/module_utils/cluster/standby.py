@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ..basics.findings import Finding
 from ..basics.standby import Standby
-from .host import Host
-from .plan import Step
+from .members.host import Host
+from .members.plan import Step
 
 
 def prevailing(notes: Iterable[Standby | None]) -> Standby:

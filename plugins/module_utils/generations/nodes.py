@@ -8,13 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..basics.release import RC4
+from ..host.config import rc4_node as rc4
 from ..host.config.node import Node
-from .alpha import node as alpha
-from .rc4 import node as rc4
 
 # By the option ``api``.
-NODES: dict[str, Node] = {"v1": alpha.Node(), "runbook": alpha.RunbookNode(), "rc4": rc4.Node()}
+NODES: dict[str, Node] = {"rc4": rc4.Node()}
 
 
 def api_of(generation: str, otherwise: str = "auto") -> str:
@@ -22,11 +20,9 @@ def api_of(generation: str, otherwise: str = "auto") -> str:
 
     ``otherwise``: what the cluster speaks, or the inventory says. No JAR shows the runbook's API.
     """
-    if otherwise == "runbook" or not generation and otherwise in NODES:
-        return otherwise
-    return "rc4" if generation == RC4 else "v1"
+    return "rc4"
 
 
 def api_started_with(generation: str, peers: Sequence[str]) -> str:
     """The API of a node with this ``--peers``. Those of the runbook have no ids."""
-    return api_of(generation, "v1" if peers[0].count(":") == 2 else "runbook")
+    return "rc4"

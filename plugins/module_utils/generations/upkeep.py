@@ -7,19 +7,17 @@
 from __future__ import annotations
 
 from ..api.management.api import Api
-from ..basics.release import RC4, Release
+from ..basics.release import Release
+from ..operations.state import rc4_upkeep
 from ..operations.state.upkeep import KeeperHost, Upkeep
-from .alpha.keeper import upkeep as alpha_upkeep
-from .rc4 import upkeep as rc4_upkeep
-from .rc4.api import rc4
 
 
 class Upkeeps:
     """One for each generation, because an upgrade changes it while the keeper runs."""
 
     def __init__(self, host: KeeperHost):
-        self._alpha, self._rc4 = alpha_upkeep.Upkeep(host), rc4_upkeep.Upkeep(host)
+        self._rc4 = rc4_upkeep.Upkeep(host)
 
     def of(self, api: Api, own: Release | None) -> Upkeep:
         """``own``: the JAR on the host. Only that tells a halted cluster of rc4 from April's."""
-        return self._rc4 if api is rc4 or own and own.generation == RC4 else self._alpha
+        return self._rc4

@@ -14,18 +14,18 @@ from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 from ..api.management.api import Api
 from ..basics.errors import Data, Options
 from ..basics.findings import Finding
-from ..cluster.blueprints import Blueprint, Document
-from ..cluster.delivery import Delivery, Sections
-from ..cluster.extra_instances import Extra
-from ..cluster.host import Host
-from ..cluster.libraries import Library
+from ..cluster.applications.blueprints import Blueprint, Document
+from ..cluster.applications.delivery import Delivery, Sections
+from ..cluster.applications.extra_instances import Extra
+from ..cluster.applications.libraries import Library
+from ..cluster.applications.needs import Manifest, MemberSettings, Needs
+from ..cluster.applications.routes import Routing
+from ..cluster.applications.slice_plan import Outcome, Policy, SlicePlan
 from ..cluster.look import Look
+from ..cluster.members.host import Host
+from ..cluster.members.plan import Plan, Step, Want
+from ..cluster.members.serving_capacity import Room
 from ..cluster.model import Trouble, View
-from ..cluster.needs import Manifest, MemberSettings, Needs
-from ..cluster.plan import Plan, Step, Want
-from ..cluster.routes import Routing
-from ..cluster.serving_capacity import Room
-from ..cluster.slice_plan import Outcome, Policy, SlicePlan
 from ..host.config.node import Node
 from ..host.jars.archive import Jar
 from ..saving import difference

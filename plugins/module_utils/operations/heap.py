@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ..basics.findings import Finding
+from ..cluster.applications.needs import Manifest
 from ..cluster.heap import HeapEstimate, Serving, estimate
-from ..cluster.needs import Manifest
 from .session import Session
 from .via_leader import ask_members
 

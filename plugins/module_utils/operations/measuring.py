@@ -12,8 +12,8 @@ from dataclasses import replace
 from functools import partial
 
 from ..api.client import EndpointTrouble
-from ..cluster.counters import Counters
-from ..cluster.load import Load, Machine, Reading, in_window
+from ..cluster.load.counters import Counters
+from ..cluster.load.member_load import Load, Machine, Reading, in_window
 from ..cluster.look import Look
 from ..cluster.model import Trouble
 from .session import Session

@@ -12,10 +12,10 @@ from ..basics.errors import AetherError
 from ..basics.findings import Finding
 from ..basics.options import options
 from ..basics.text_files import toml
-from ..cluster.blueprints import Blueprint
+from ..cluster.applications.blueprints import Blueprint
+from ..cluster.applications.needs import Route, settings_in
+from ..cluster.applications.open_routes import already_open, beyond_consent
 from ..cluster.model import Trouble
-from ..cluster.needs import Route, settings_in
-from ..cluster.open_routes import already_open, beyond_consent
 from ..saving.blueprint_files import from_note, note_of
 from .session import Session
 from .via_leader import ask_members

@@ -11,8 +11,8 @@ from dataclasses import replace
 
 from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
-from ..cluster.routes import Routing, routing_of
-from ..cluster.stale_calls import StaleCall
+from ..cluster.applications.routes import Routing, routing_of
+from ..cluster.applications.stale_calls import StaleCall
 from .repair_log import INTACT, RepairLog
 from .session import Session
 from .via_leader import ask_members

@@ -29,10 +29,10 @@ from ..api.routing import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
 from ..basics.release import Release, refusal
 from ..basics.waiting import LONGEST_PAUSE, Polled, Purpose, Waited, wait_until
+from ..cluster.applications.failures import Event
 from ..cluster.entries import Entries
-from ..cluster.failures import Event
 from ..cluster.look import Look, separate_clusters
-from ..cluster.member_step import Graceful
+from ..cluster.members.member_step import Graceful
 from ..cluster.model import ON_DUTY, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
 from .disks import Disks

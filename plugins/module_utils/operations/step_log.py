@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 
-from ..cluster.plan import Step
+from ..cluster.members.plan import Step
 from .run_log import RunLog, time_of_day
 
 STEP_ENDS_WITHIN = 120.0  # seconds after its drain; a user's own tasks begin no further step

@@ -19,8 +19,8 @@ from ..basics.causes import as_lines, explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
 from ..cluster.look import Look
+from ..cluster.members.refusals import causes_first
 from ..cluster.model import Trouble
-from ..cluster.refusals import causes_first
 from ..host.config.config_rules import KEY_ROLES
 from .session import Question, Session
 

@@ -15,10 +15,17 @@ from dataclasses import replace
 
 from ..basics.names import base
 from ..basics.text_files import toml
-from ..cluster.blueprint_text import renamed_in, with_numbers
-from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of, with_counts
-from ..cluster.count_holds import without_holds
-from ..cluster.succession import with_id
+from ..cluster.applications.blueprint_text import renamed_in, with_numbers
+from ..cluster.applications.blueprints import (
+    Blueprint,
+    Document,
+    Slice,
+    from_toml,
+    made_of,
+    with_counts,
+)
+from ..cluster.applications.count_holds import without_holds
+from ..cluster.applications.succession import with_id
 from .state import Kept, Part, State, is_same
 
 NOTE = "aether-blueprint."

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from ..cluster.host import Host
+from ..cluster.members.host import Host
 from ..cluster.remedies import DISCARD, RESTORE, command_for
 from .choice import Candidate, unrestored
 from .layout import folder_name

@@ -13,8 +13,8 @@ from typing import Any
 from ..api.client import Answer, Client, Endpoint, EndpointTrouble
 from ..api.endpoints import at_port
 from ..api.routing import current_way
-from ..cluster.balancers import Balancer, Records
 from ..cluster.look import Look
+from ..cluster.members.balancers import Balancer, Records
 from ..cluster.quorum import majority
 from . import stored
 from .choice import choose

@@ -17,7 +17,7 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 from ..basics.times import seconds_of, utc
-from ..cluster.failures import Event
+from ..cluster.applications.failures import Event
 from ..cluster.look import Look
 from .ancestry import has_all_of, lineage_of
 from .choice import Choice, choose

@@ -32,7 +32,7 @@ from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
 from ..basics.files import ZIP_ERRORS, sync
 from ..basics.limits import STATE_FILE
-from ..cluster.blueprints import from_toml
+from ..cluster.applications.blueprints import from_toml
 from . import restart_journal, stored
 from .blueprint_files import fits, text_of, whole_file
 from .layout import MANIFEST, STATE

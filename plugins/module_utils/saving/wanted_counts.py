@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ..basics.errors import Data
 from ..basics.text_files import toml
-from ..cluster.blueprints import Floor
+from ..cluster.applications.blueprints import Floor
 from ..cluster.look import Look
 from . import stored
 from .blueprint_files import from_note, note_of

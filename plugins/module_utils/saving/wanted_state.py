@@ -19,7 +19,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from ..basics.names import STAND_IN_SUFFIX, base, version_of
-from ..cluster.failures import DELETED, FAILED, Event
+from ..cluster.applications.failures import DELETED, FAILED, Event
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
 from .tasks import Task

@@ -14,7 +14,7 @@ from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import Release, refusal
 from ...module_utils.host.config.configuration import values, variable
 from ...module_utils.host.notes.notes import COPIES
-from ...module_utils.operations.members.comparison import port_change
+from ...module_utils.operations.members.plan.comparison import port_change
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables, Variables, value_of
 from ..plain import plain

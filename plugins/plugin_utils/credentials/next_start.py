@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils.basics.findings import Finding
-from ...module_utils.cluster.refusals import ROTATION
+from ...module_utils.cluster.members.refusals import ROTATION
 from ...module_utils.generations.nodes import NODES, api_of, api_started_with
 from ...module_utils.host.config.config_rules import secret_findings
 from ...module_utils.host.config.description import digest

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from ansible.errors import AnsibleError
 
-from ...module_utils.cluster.host import (
+from ...module_utils.cluster.members.host import (
     FILTER_MISSING,
     FILTER_NOT_COMPARED,
     FILTER_OUTDATED,

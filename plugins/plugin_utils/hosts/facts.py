@@ -17,7 +17,7 @@ from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.jars.node_jar import generation_on
-from ...module_utils.operations.members.steps import UPGRADES
+from ...module_utils.operations.members.plan.steps import UPGRADES
 from ..ansible_compat.running_task import running_task
 from ..inventory.app_access import is_public
 from ..inventory.cluster import (
@@ -63,7 +63,7 @@ WANTED = (
 
 
 def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Data]:
-    """The option ``hosts``, which cluster/host.py reads. ``seen`` is the result of the visit.
+    """The option ``hosts``, which cluster/members/host.py reads. ``seen`` is the result of the visit.
 
     ``check``: whether to add ``errors`` for this ``change``, and ``wanted``.
     """

@@ -5,7 +5,7 @@
 """Refuses to write to a host that has another node than the inventory says.
 
 Every playbook and role without a plan asks here, with what a visit of the hosts has found. A plan
-judges the same ``Identity``, together with the members' answers (operations/members/identities.py).
+judges the same ``Identity``, together with the members' answers (operations/members/plan/identities.py).
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.generations.rc4.ids import name_in
+from ...module_utils.cluster.members.ids import name_in
 from ...module_utils.host.installed.belonging import names_one_of
 from ...module_utils.host.installed.identity import Identity, explain
 from ..inventory.cluster import MEMBER_VARIABLES, Inventory, Member, member_of, variable_of

@@ -4,7 +4,7 @@
 
 """The JAR that the inventory names: whether it can be used, and which changes need it.
 
-Most changes start nodes with the build that the members have (operations/members/steps.py). They
+Most changes start nodes with the build that the members have (operations/members/plan/steps.py). They
 continue without the JAR, because a colleague's controller may lack it.
 """
 

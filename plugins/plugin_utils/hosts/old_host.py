@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ...module_utils.generations.rc4.ids import name_of
+from ...module_utils.cluster.members.ids import name_of
 from ...module_utils.host.installed.belonging import names_one_of
 from ..ansible_compat.variables import Rendered, loader_of, raw_variables
 from ..inventory.cluster import Inventory, members

@@ -12,7 +12,7 @@ from contextlib import suppress
 
 from ...module_utils.basics.errors import with_code
 from ...module_utils.basics.release import RC4
-from ...module_utils.generations.rc4.node import NAME
+from ...module_utils.host.config.rc4_node import NAME
 from ..inventory.cluster import cluster_name
 from ..inventory.variables import BadInventory, HostVariables, value_of
 from ..render.generations import of_inventory

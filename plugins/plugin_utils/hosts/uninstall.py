@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.generations.rc4.ids import name_in
+from ...module_utils.cluster.members.ids import name_in
 from ...module_utils.host.installed.belonging import names_one_of
 from ...module_utils.host.installed.running import NOT_OURS
 from ..inventory.cluster import Inventory, Member, members_of

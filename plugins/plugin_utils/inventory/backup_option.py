@@ -9,7 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleError
 from ansible.utils.vars import merge_hash
 
-from ...module_utils.cluster.own_backup import enabled_backup
+from ...module_utils.cluster.data.own_backup import enabled_backup
 from .variables import Variables, value_of
 
 

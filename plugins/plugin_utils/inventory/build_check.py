@@ -17,8 +17,8 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.management.api import Api
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.basics.findings import Finding, about
-from ...module_utils.cluster.blueprints import Blueprint, Floor
-from ...module_utils.cluster.count_rule import VARIABLE
+from ...module_utils.cluster.applications.blueprints import Blueprint, Floor
+from ...module_utils.cluster.applications.count_rule import VARIABLE
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
 from ...module_utils.operations.applications.build import read_build

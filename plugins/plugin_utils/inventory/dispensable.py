@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...module_utils.cluster.count_rule import VARIABLE as COUNTS
+from ...module_utils.cluster.applications.count_rule import VARIABLE as COUNTS
 from .variables import HostVariables, wrong_variables
 
 WATCHING_PLAYBOOKS = ("status", "monitoring")

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils.api.admin_key import admin_key
 from ...module_utils.basics.release import RC4
-from ...module_utils.cluster.refusals import ROTATION
+from ...module_utils.cluster.members.refusals import ROTATION
 from ...module_utils.host.config.configuration import values
 from ...module_utils.host.system.systemd import read_environment
 from ..render.node_files import NodeFiles

@@ -28,7 +28,7 @@ from yaml import YAMLError
 
 from ...module_utils.api.redaction import is_secret_option
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.cluster.count_rule import read_rule
+from ...module_utils.cluster.applications.count_rule import read_rule
 from ...module_utils.host.config.configuration import values
 from ...module_utils.host.states.state_folder import checked_folder
 from ...module_utils.host.system.systemd import PLAIN, PLAIN_FORM

@@ -15,7 +15,7 @@ from ansible.module_utils.common.yaml import yaml_dump, yaml_load
 from ansible.utils.display import Display
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.slice_load import SLOW
+from ...module_utils.cluster.load.slice_load import SLOW
 from ...module_utils.host.config.configuration import HEAD
 from ..inventory.variables import Variables, options, value_of
 from .units import role_templates

@@ -14,7 +14,7 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.release import RC4
-from ...module_utils.generations.rc4.ids import members_now, name_in
+from ...module_utils.cluster.members.ids import members_now, name_in
 from ...module_utils.host.jars.node_jar import generation_on, of_jar
 from ..inventory.variables import Variables, value_of
 

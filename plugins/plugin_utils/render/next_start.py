@@ -10,7 +10,7 @@ from ansible.errors import AnsibleError
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.release import RC4
-from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.cluster.members.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of, api_started_with
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.installed.running import NOT_OURS

@@ -20,7 +20,7 @@ from ansible.utils.vars import merge_hash
 from ...module_utils.api.admin_key import admin_key
 from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.cluster.members.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import Membership

@@ -9,7 +9,7 @@ from __future__ import annotations
 from secrets import token_hex
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.cluster.members.member_step import MemberStep
 from ..inventory.variables import Variables, value_of
 from .launcher import ADAPTER
 from .scratch_node import FIRST_PORT, ScratchNode

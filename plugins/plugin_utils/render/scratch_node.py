@@ -17,8 +17,8 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
-from ...module_utils.cluster.member_step import MemberStep
-from ...module_utils.generations.rc4.launch_rules import founding
+from ...module_utils.cluster.members.launch_rules import founding
+from ...module_utils.cluster.members.member_step import MemberStep
 from ...module_utils.host.config.startup import KEY_DEMANDED, placeholders
 from ...module_utils.host.installed.launcher_files import has_launcher
 from ..inventory.variables import Variables

@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.cluster.members.member_step import MemberStep
 from ...module_utils.generations.nodes import api_started_with
 from ...module_utils.host.config.description import (
     digest,
@@ -25,7 +25,7 @@ from ...module_utils.host.config.description import (
 )
 from ...module_utils.host.installed.running import text_of, without_secrets
 from ...module_utils.host.jars.node_jar import generation_on
-from ...module_utils.operations.members.comparison import USE_PORT
+from ...module_utils.operations.members.plan.comparison import USE_PORT
 from ..credentials.formats import BadCredential
 from ..credentials.node_tls import is_due, require_tls_files
 from ..credentials.trust import Party
@@ -38,7 +38,7 @@ COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
 def wanted_node(
     variables: Variables, node_id: str, seen: Mapping[str, Any], members: Sequence[Data] = ()
 ) -> Data:
-    """The fields of a WantedNode (cluster/host.py). Raises as NodeFiles does.
+    """The fields of a WantedNode (cluster/members/host.py). Raises as NodeFiles does.
 
     ``seen``: of _aether_host_info. What a plan decides stays as it is there, such as the peer list.
     ``members``: of the inventory.

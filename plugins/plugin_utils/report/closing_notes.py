@@ -12,7 +12,7 @@ from ansible import constants as C
 
 from ...module_utils.api.node_release import OF_APRIL
 from ...module_utils.api.redaction import without_query
-from ...module_utils.cluster.plan import Step
+from ...module_utils.cluster.members.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
 from ...module_utils.operations.step_log import StepLog
 from ..inventory.variables import HostVariables, Variables, as_list

@@ -12,13 +12,13 @@ from types import MappingProxyType
 
 from ...module_utils.basics.standby import Standby
 from ...module_utils.basics.times import utc
-from ...module_utils.cluster.member_step import Graceful, MemberStep
-from ...module_utils.cluster.plan import Step
-from ...module_utils.cluster.serving_capacity import needs_each_instance, restores_counts
-from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
+from ...module_utils.cluster.members.member_step import Graceful, MemberStep
+from ...module_utils.cluster.members.plan import Step
+from ...module_utils.cluster.members.serving_capacity import needs_each_instance, restores_counts
+from ...module_utils.cluster.members.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.notes.maintenance import MARK
-from ...module_utils.operations.members.old_member import its_stop
+from ...module_utils.operations.members.plan.old_member import its_stop
 from ..inventory.graceful import is_graceful
 from ..inventory.variables import Variables, value_of
 from ..run_state import HeldLock, HostResults, RunState

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.cluster.members.member_step import MemberStep
 from ..hosts.inventory_jar import KEEPING_BUILD, jar_problem
 from ..inventory.variables import HostVariables, value_of
 from ..plain import plain

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...module_utils.basics.errors import with_code
-from ...module_utils.cluster.unfinished_step import AFTER_HOOK, UnfinishedStep
+from ...module_utils.cluster.members.unfinished_step import AFTER_HOOK, UnfinishedStep
 from ..inventory.cluster import Inventory
 from ..run_state import RunState
 from .batch import APPLY, Batch

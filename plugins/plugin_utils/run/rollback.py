@@ -17,7 +17,7 @@ from dataclasses import asdict
 from typing import Any
 
 from ...module_utils.basics.errors import AetherError, Data
-from ...module_utils.cluster.rollback import Former, plan_rollback
+from ...module_utils.cluster.members.rollback import Former, plan_rollback
 from ...module_utils.generations.nodes import NODES
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables

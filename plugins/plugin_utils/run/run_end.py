@@ -14,8 +14,8 @@ from ansible import constants as C
 
 from ...module_utils.basics.errors import with_code
 from ...module_utils.basics.release import RC4
-from ...module_utils.cluster.placement import vanished
-from ...module_utils.cluster.refusals import ASK_STATUS, found
+from ...module_utils.cluster.applications.placement import vanished
+from ...module_utils.cluster.members.refusals import ASK_STATUS, found
 from ...module_utils.cluster.report import short
 from ...module_utils.operations.repair_log import RepairLog
 from ...module_utils.operations.step_log import StepLog

@@ -13,8 +13,8 @@ from typing import NamedTuple
 
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.basics.release import RC4
-from ...module_utils.cluster.host import Host
-from ...module_utils.cluster.refusals import found
+from ...module_utils.cluster.members.host import Host
+from ...module_utils.cluster.members.refusals import found
 from ...module_utils.host.states.state_reports import slices_in
 from ...module_utils.saving import restoring, saved
 from ...module_utils.saving.host_states import HostStates

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.plan import Step
+from ...module_utils.cluster.members.plan import Step
 from ...module_utils.generations.nodes import NODES, api_of
 from ..inventory.variables import HostVariables, Variables
 from ..inventory.window import window

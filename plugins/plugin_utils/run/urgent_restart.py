@@ -12,8 +12,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ...module_utils.cluster.member_step import MemberStep
-from ...module_utils.cluster.plan import FINISH, PREPARE, Step
+from ...module_utils.cluster.members.member_step import MemberStep
+from ...module_utils.cluster.members.plan import FINISH, PREPARE, Step
 from ..inventory.variables import Variables
 from ..run_state import RunState
 from .build_step import build_step

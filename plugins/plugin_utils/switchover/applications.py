@@ -19,17 +19,17 @@ from ...module_utils.api.management.api import Api
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.names import base
 from ...module_utils.basics.release import ALPHA, RC4
-from ...module_utils.cluster.blueprints import Slice, with_scaled_counts
-from ...module_utils.cluster.count_rule import (
+from ...module_utils.cluster.applications.blueprints import Slice, with_scaled_counts
+from ...module_utils.cluster.applications.count_rule import (
     CountRule,
     RuledCounts,
     counts_for,
     lowering_warnings,
     scaled_counts,
 )
-from ...module_utils.cluster.needs import Manifest, hanging_tasks
-from ...module_utils.cluster.new_version import NewVersion
-from ...module_utils.cluster.open_routes import opened_by_start
+from ...module_utils.cluster.applications.needs import Manifest, hanging_tasks
+from ...module_utils.cluster.applications.new_version import NewVersion
+from ...module_utils.cluster.applications.open_routes import opened_by_start
 from ...module_utils.cluster.report import short
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session

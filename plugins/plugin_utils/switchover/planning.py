@@ -18,9 +18,9 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
-from ...module_utils.cluster.client_changes import balancer_lines, key_lines
-from ...module_utils.cluster.count_rule import VARIABLE, RuledCounts, read_rule
-from ...module_utils.cluster.data_loss import CONSENT, DataLoss
+from ...module_utils.cluster.applications.count_rule import VARIABLE, RuledCounts, read_rule
+from ...module_utils.cluster.data.data_loss import CONSENT, DataLoss
+from ...module_utils.cluster.members.client_changes import balancer_lines, key_lines
 from ...module_utils.cluster.switchover import stages, steps
 from ...module_utils.cluster.switchover.checks import (
     ACCEPTABLE,

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.data_loss import CONSENT, DataLoss
+from ...module_utils.cluster.data.data_loss import CONSENT, DataLoss
 from ...module_utils.cluster.switchover import stages, steps
 from ..ansible_compat.variables import raw_variables
 from ..inventory.cluster import Inventory

@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from aether.basics.checksums import checksum_of
-from aether.cluster.blueprints import coordinate_findings
+from aether.cluster.applications.blueprints import coordinate_findings
 from aether.host.jars.jar_folder import JarFolder, path_of
 from aether.host.jars.shared_jars import separate
 from aether.saving import saved, stored

@@ -7,7 +7,7 @@
     aether_launcher.py prepare NAME    waits until the node may start, and chooses id and peers
     aether_launcher.py watch NAME      ends the node if it gets no seat, or a damaged copy
 
-``generations/rc4/launch_rules.py`` has the rules. The working folder is the node's data folder.
+``cluster/members/launch_rules.py`` has the rules. The working folder is the node's data folder.
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ import sys
 import time
 from pathlib import Path
 
-from aether.generations.rc4 import launch_rules as rules
-from aether.generations.rc4.ids import name_in
-from aether.generations.rc4.launch_rules import Launch, Report, Wait
+from aether.cluster.members import launch_rules as rules
+from aether.cluster.members.ids import name_in
+from aether.cluster.members.launch_rules import Launch, Report, Wait
 from aether.host.installed.copy_logs import read_copy_logs
 from aether.host.installed.key_files import SECRET, with_key_files
 from aether.host.installed.launcher_files import Invitation, LauncherFiles, sockets_of

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
 
 from support.clusters.order_model import Model
 

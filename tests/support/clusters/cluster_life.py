@@ -16,7 +16,7 @@ from pathlib import Path
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.states.state_reports import (
     state_reports,
 )

@@ -21,8 +21,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils import run_opera
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import capacity_info, info
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node, plan_info, quorum_check
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state, state_info, threshold
 from support.clusters.fakes import parameters

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )

@@ -20,7 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper import (
     upkeep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 
 from support.clusters import routed
 from support.clusters.fakes import parameters

@@ -10,7 +10,7 @@ import http.server
 import json
 import threading
 
-from simnode.tls import Certificate
+from simrc4.tls import Certificate
 
 
 class Answers(http.server.BaseHTTPRequestHandler):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from base64 import b64decode
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles

@@ -8,7 +8,7 @@ import json
 from dataclasses import replace
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.host_states import HostStates
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.lineage import (
     Copy,

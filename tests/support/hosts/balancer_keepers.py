@@ -11,8 +11,12 @@ from types import SimpleNamespace
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Endpoint
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.balancers import Balancer
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import balancer
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.balancers import (
+    Balancer,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
+    balancer,
+)
 
 THREE = ["n1", "n2", "n3"]
 USING = Balancer("lb", interval=0.01, silent_for=0.0, passed=True, in_a_row=9)

@@ -13,7 +13,6 @@ from unittest.mock import patch
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import disk
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk, OwnDisks
-from simnode.testing import with_application
 
 from support.clusters.fakes import parameters
 
@@ -56,15 +55,3 @@ def run(task, cluster, disks, /, check_mode=False, folder=None, progress=None, *
     with Session(params, check_mode=check_mode, folder=folder, progress=progress) as session:
         session.disks = disks
         return task.run(session.params, session)
-
-
-def start(cluster, disks, order='"local", "builtin"', ids=None):
-    """Start nodes that read these folders. No artifact is there without its file."""
-
-    def toml(node):
-        return with_application(node).replace('"builtin"', order)
-
-    cluster.defaults["artifacts"] = "none"
-    cluster.start_all(ids, toml=toml)
-    for node, simulated in cluster.nodes.items():
-        simulated.settings.local = disks.folders[node].path

@@ -18,7 +18,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import mark
 from direct_reads import connect_client
-from simnode.testing import SimCluster, free_ports
+from simrc4.free_ports import free_ports
 
 from support.hosts.programs import lay_out_compiled
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
 
 from support.clusters.fakes import run, start_of
 

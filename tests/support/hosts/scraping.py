@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from prometheus_client import CollectorRegistry, generate_latest
 from prometheus_client.parser import text_string_to_metric_families
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 TIMEOUT = 2.0  # a member that answers nothing is given up after half of it
 

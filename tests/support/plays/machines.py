@@ -20,7 +20,7 @@ from unittest import mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
     FILTER_OUTDATED,
     read_hosts,
 )
@@ -31,17 +31,19 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    plan_info,
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.identities import (  # noqa: E501
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.identities import (
     identity_of,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 
 from support.hosts.compared_hosts import RELEASE, as_written
 from support.plays.rc4_plays import Site

@@ -6,7 +6,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
 
 from support.clusters.fakes import host, run
 

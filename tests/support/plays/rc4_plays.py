@@ -21,15 +21,17 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
     EndpointTrouble,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    node,
-    plan_info,
     quorum_check,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import MemberHost
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.admission import widened

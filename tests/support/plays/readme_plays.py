@@ -27,10 +27,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     slice_jars,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     drain,
     node,
-    plan_info,
-    quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end

@@ -33,11 +33,15 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     slice_jars,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    drain,
-    hung_nodes,
-    node,
-    plan_info,
     quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    hung_nodes,
+    plan_info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
+    drain,
+    node,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (

@@ -12,7 +12,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils import run_operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import redaction
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import scratch

@@ -10,9 +10,9 @@ import re
 from collections import Counter
 from typing import Any
 
-from ...cluster.migrations import FAILED, Schema
-from ...cluster.needs import MemberSettings, Route, settings_in
-from ...cluster.routes import MemberRoutes, RouteTable, route_name
+from ...cluster.applications.migrations import FAILED, Schema
+from ...cluster.applications.needs import MemberSettings, Route, settings_in
+from ...cluster.applications.routes import MemberRoutes, RouteTable, route_name
 from ..client import Client, Endpoint, Write
 from ..reading import (
     MOST_NODES,

@@ -11,8 +11,8 @@ from collections.abc import Collection, Iterable, Mapping
 from ...basics.errors import Data
 from ...basics.findings import Finding
 from ...basics.names import base
-from ...cluster.blueprints import Document, Floor
-from ...cluster.needs import Manifest
+from ...cluster.applications.blueprints import Document, Floor
+from ...cluster.applications.needs import Manifest
 from ..client import Answer, Client, Endpoint, Write, refusal
 from ..reading import (
     COUNT,

@@ -11,7 +11,7 @@ import time
 from collections import Counter
 from collections.abc import Mapping
 
-from ...cluster.counters import Calls, Counters
+from ...cluster.load.counters import Calls, Counters
 from ..client import MAX_ANSWER, Client, Endpoint
 from ..reading import Fields, Form, read
 

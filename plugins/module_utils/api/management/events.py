@@ -10,7 +10,15 @@ import time
 from collections.abc import Sequence
 
 from ...basics.times import utc
-from ...cluster.failures import APPLIED, AUTOSCALED, DELETED, FAILED, KINDS, Event, short_reason
+from ...cluster.applications.failures import (
+    APPLIED,
+    AUTOSCALED,
+    DELETED,
+    FAILED,
+    KINDS,
+    Event,
+    short_reason,
+)
 from ...cluster.operator_warnings import OperatorWarning
 from ..client import Client, Endpoint, EndpointTrouble
 from ..reading import (

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ...cluster.built_in_threshold import without_built_in
+from ...cluster.load.built_in_threshold import without_built_in
 from ..client import Client, Endpoint, Write
 from ..reading import (
     NUMBER,

@@ -10,7 +10,7 @@ import posixpath
 import re
 from collections.abc import Mapping
 
-from ..own_backup import enabled_backup
+from ..data.own_backup import enabled_backup
 
 # What may stand before the path of a git remote: scheme, user, host and port.
 REMOTE = re.compile(r"(?:\w[\w+]*://)?(?:[^/]*@)?([^/:]*)(?::\d+(?=/))?[:/]?(.*)", re.S)

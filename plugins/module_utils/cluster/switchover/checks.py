@@ -11,9 +11,9 @@ from collections.abc import Collection, Iterator, Sequence
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.standby import ACTIVE
-from ..needs import Manifest
+from ..applications.needs import Manifest
+from ..load.sizing import HEAP_WARNING_SHARE
 from ..report import short
-from ..sizing import HEAP_WARNING_SHARE
 from .sides import Side, SideHost
 from .stages import BUILD, COMPARE, OPEN
 

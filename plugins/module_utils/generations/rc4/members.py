@@ -11,18 +11,19 @@ from dataclasses import replace
 
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
-from ...cluster.delivery import Delivery
-from ...cluster.host import Host
+from ...cluster.applications.delivery import Delivery
+from ...cluster.applications.routes import Routing
 from ...cluster.look import Look
-from ...cluster.plan import Plan, Step, Want
-from ...cluster.routes import Routing
+from ...cluster.members.host import Host
+from ...cluster.members.plan import Plan, Step, Want
+from ...cluster.members.planner import plan_members
+from ...operations.applications import subscriptions
 from ...operations.applications.released import read_documents, rolled_back
-from ...operations.members.comparison import needs_restart
+from ...operations.data.copy_reading import read_names, watch_of
+from ...operations.members.plan.comparison import needs_restart
+from ...operations.members.step import draining as drain
+from ...operations.members.step.node_change import NodeChange
 from ...operations.session import Session
-from . import drain, subscriptions
-from .copy_reading import read_names, watch_of
-from .node_change import NodeChange
-from .planner import plan_members
 
 
 class Members:

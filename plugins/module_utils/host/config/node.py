@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from ...basics.findings import Finding
-from ...cluster.plan import Step
-from ...cluster.rollback import RollbackStep
+from ...cluster.members.plan import Step
+from ...cluster.members.rollback import RollbackStep
 from .configuration import Configuration, Tree
 from .startup import Facts
 
@@ -95,6 +95,6 @@ class Node(Protocol):
     def once_more(self, steps: Sequence[RollbackStep], used: Iterable[str]) -> list[RollbackStep]:
         """The steps that form a former cluster with the files that it had.
 
-        ``steps``: of cluster/rollback.py, with names in their ``entries``. ``used``: all ids that
+        ``steps``: of cluster/members/rollback.py, with names in their ``entries``. ``used``: all ids that
         a process may have had. Raises AetherError (``no_way_back``).
         """

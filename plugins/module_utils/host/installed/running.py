@@ -4,7 +4,7 @@
 
 """What really runs on this host, and which files decide that. Runs on the host.
 
-The result is compared with the inventory in operations/members/comparison.py.
+The result is compared with the inventory in operations/members/plan/comparison.py.
 """
 
 from __future__ import annotations

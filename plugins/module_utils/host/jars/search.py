@@ -17,7 +17,7 @@ from functools import cached_property
 from pathlib import Path
 
 from ...basics.names import as_node_writes
-from ...cluster.needs import Manifest
+from ...cluster.applications.needs import Manifest
 from .archive import UnfitJar
 from .slice_jar import NoSlice, read_slice
 

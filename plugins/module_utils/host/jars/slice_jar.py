@@ -14,9 +14,9 @@ from typing import NamedTuple
 from ...basics.limits import BLUEPRINT_SIZE, JAR_MIGRATIONS
 from ...basics.names import as_node_writes, is_artifact
 from ...basics.text_files import toml
-from ...cluster.libraries import Library
-from ...cluster.migration_files import by_database
-from ...cluster.needs import Handler, Manifest, Resource, Route, sections_of
+from ...cluster.applications.libraries import Library
+from ...cluster.applications.migration_files import by_database
+from ...cluster.applications.needs import Handler, Manifest, Resource, Route, sections_of
 from ..config.configuration import values
 from .archive import DEPENDENCIES, HEAD, RESOURCES, Jar, UnfitJar, opened
 

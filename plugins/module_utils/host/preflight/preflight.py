@@ -30,9 +30,7 @@ from ...basics.findings import ERROR, NOTE, WARNING, Finding
 from ...basics.option_names import named
 from ...basics.release import Release, refusal
 from ...basics.ssh_errors import NO_HOST_KEY, ssh_error
-from ...cluster.port_rules import lowest_port, unusable_port
-from ...cluster.refusals import MOST, SMALLEST
-from ...cluster.sizing import (
+from ...cluster.load.sizing import (
     MEMORY_SHARE,
     PROFILES,
     heap_finding,
@@ -40,6 +38,8 @@ from ...cluster.sizing import (
     profile_in_words,
     usual_profile,
 )
+from ...cluster.members.port_rules import lowest_port, unusable_port
+from ...cluster.members.refusals import MOST, SMALLEST
 from ..config.config_rules import list_findings
 from ..installed.identity import Identity, explain
 from ..system.ports import KEEPER, named_ports

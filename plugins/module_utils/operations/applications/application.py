@@ -12,7 +12,7 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.option_names import named
 from ...basics.options import options
-from ...cluster.migrations import (
+from ...cluster.applications.migrations import (
     COMPLETED,
     FAILED,
     SEE_MANUAL,
@@ -20,8 +20,8 @@ from ...cluster.migrations import (
     if_it_hangs,
     unproven_baseline,
 )
+from ...cluster.applications.slice_table import slice_table
 from ...cluster.report import WIDTH, columns
-from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
 from ..via_leader import ask, bad_input, key_refusals, nobody_answers, refused, write_through
 from .migrate import UNKNOWN, wait_for, why_failed

@@ -12,10 +12,10 @@ from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...basics.names import as_node_writes
 from ...basics.options import options, required
-from ...cluster.blueprints import coordinate_findings
-from ...cluster.needs import Manifest
-from ...cluster.open_routes import opened_by_slices
-from ...cluster.refusals import unsafe_to_write
+from ...cluster.applications.blueprints import coordinate_findings
+from ...cluster.applications.needs import Manifest
+from ...cluster.applications.open_routes import opened_by_slices
+from ...cluster.members.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar, verify
 from ...host.jars.slice_jar import read_slice
 from ..route_security import CONSENT_SPEC, public_members, to_protect

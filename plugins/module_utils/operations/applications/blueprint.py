@@ -12,14 +12,14 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.names import as_node_writes
 from ...basics.option_names import named
 from ...basics.text_files import read_text
-from ...cluster.blueprints import (
+from ...cluster.applications.blueprints import (
     Blueprint,
     coordinate_findings,
     count_findings,
     from_data,
     read_for,
 )
-from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
+from ...cluster.applications.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
 from ..route_security import refused_overrides
 from ..session import Session, common_result
 from ..via_leader import bad_input

@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 from ...basics.findings import Finding
-from ...cluster.slice_plan import SlicePlan
-from ...cluster.stored_limits import too_many_settings, too_many_slices
+from ...cluster.applications.slice_plan import SlicePlan
+from ...cluster.applications.stored_limits import too_many_settings, too_many_slices
 from ...saving.blueprint_files import as_note, note_of
 from ..session import Session
 

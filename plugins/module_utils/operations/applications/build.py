@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ...basics.text_files import read_text
-from ...cluster.blueprints import Blueprint, Floor, read_for
-from ...cluster.migration_files import misnamed
-from ...cluster.needs import Manifest
+from ...cluster.applications.blueprints import Blueprint, Floor, read_for
+from ...cluster.applications.migration_files import misnamed
+from ...cluster.applications.needs import Manifest
 from ...host.jars.archive import UnfitJar, verify
 from ...host.jars.search import JarSearch
 from ...host.jars.slice_jar import BlueprintJar, read_blueprint

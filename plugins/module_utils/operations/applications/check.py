@@ -14,7 +14,14 @@ from ...api.application import Requests
 from ...api.client import Endpoint
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import Polled
-from ...cluster.answers import Answered, Measured, failing_member, measure, unproven, worse
+from ...cluster.applications.answers import (
+    Answered,
+    Measured,
+    failing_member,
+    measure,
+    unproven,
+    worse,
+)
 from ..session import Session
 
 SHORTEST_BEFORE = 2.0  # seconds for which the former version is asked

@@ -11,9 +11,15 @@ from dataclasses import dataclass, field, replace
 
 from ...basics.errors import Data, Options
 from ...basics.option_names import named
-from ...cluster.blueprints import Blueprint, Slice, made_of, with_counts, with_scaled_counts
-from ...cluster.count_holds import with_holds
-from ...cluster.count_rule import (
+from ...cluster.applications.blueprints import (
+    Blueprint,
+    Slice,
+    made_of,
+    with_counts,
+    with_scaled_counts,
+)
+from ...cluster.applications.count_holds import with_holds
+from ...cluster.applications.count_rule import (
     VARIABLE,
     CountRule,
     RuledCounts,
@@ -22,10 +28,10 @@ from ...cluster.count_rule import (
     read_rule,
     scaled_counts,
 )
-from ...cluster.extra_instances import wanted_counts
+from ...cluster.applications.extra_instances import wanted_counts
+from ...cluster.applications.slice_plan import Policy
 from ...cluster.look import Look
 from ...cluster.report import short
-from ...cluster.slice_plan import Policy
 from ..session import Session
 from ..via_leader import bad_input, refused
 from .own_counts import counts_to_hold, declared_slices, doubtful_subscribers, fitted_counts

@@ -13,12 +13,12 @@ from dataclasses import replace
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
-from ...cluster.count_rule import CountRule, describe_changes
-from ...cluster.placement import NEXT_SLICE_AFTER
-from ...cluster.refusals import unsafe_to_write
+from ...cluster.applications.count_rule import CountRule, describe_changes
+from ...cluster.applications.placement import NEXT_SLICE_AFTER
+from ...cluster.applications.slice_plan import Policy, SlicePlan, running_on
+from ...cluster.members.refusals import unsafe_to_write
+from ...cluster.members.serving_capacity import Room
 from ...cluster.report import short
-from ...cluster.serving_capacity import Room
-from ...cluster.slice_plan import Policy, SlicePlan, running_on
 from ..generation import Rollout
 from ..session import Session, common_result
 from ..via_leader import failing_with

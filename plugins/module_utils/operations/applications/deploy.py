@@ -16,10 +16,10 @@ from dataclasses import dataclass
 from ...basics.errors import AetherError, Data, Options
 from ...basics.option_names import named
 from ...basics.options import options, required
-from ...cluster.failures import BEGUN
-from ...cluster.refusals import unsafe_to_write
+from ...cluster.applications.failures import BEGUN
+from ...cluster.applications.slice_plan import Policy
+from ...cluster.members.refusals import unsafe_to_write
 from ...cluster.report import short, some
-from ...cluster.slice_plan import Policy
 from ..generation import Rollout
 from ..session import Session
 from ..via_leader import failing_with, refused

@@ -18,12 +18,12 @@ from ...basics.errors import AetherError, Options
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.option_names import named
-from ...cluster.blueprints import Blueprint, Document
-from ...cluster.count_rule import unheld_subscribers
-from ...cluster.migrations import Schema, earlier_baselines, pending, still_migrating
-from ...cluster.needs import MemberSettings, Needs
+from ...cluster.applications.blueprints import Blueprint, Document
+from ...cluster.applications.count_rule import unheld_subscribers
+from ...cluster.applications.migrations import Schema, earlier_baselines, pending, still_migrating
+from ...cluster.applications.needs import MemberSettings, Needs
+from ...cluster.applications.slice_plan import ALLOWABLE, Change, Policy, SlicePlan
 from ...cluster.report import short, some
-from ...cluster.slice_plan import ALLOWABLE, Change, Policy, SlicePlan
 from ...host.jars.slice_jar import BlueprintJar
 from ..route_security import refused_overrides
 from ..session import Session

@@ -17,9 +17,17 @@ from ...api.client import Answer, Write
 from ...basics.errors import AetherError
 from ...basics.names import base
 from ...basics.waiting import SOON, Lasting, Polled, Waited
-from ...cluster.blueprints import Blueprint, Slice
+from ...cluster.applications.blueprints import Blueprint, Slice
+from ...cluster.applications.slice_plan import (
+    Outcome,
+    SlicePlan,
+    as_shown,
+    lacking,
+    minimums,
+    progress,
+    too_few,
+)
 from ...cluster.look import Look
-from ...cluster.slice_plan import Outcome, SlicePlan, as_shown, lacking, minimums, progress, too_few
 from ..session import Session
 from ..via_leader import WriteFailed, ask, write_through
 from .follow import NOT_TAKEN_AFTER, Watch, wait_until_removed

@@ -15,11 +15,11 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Lasting, Polled
-from ...cluster.blueprints import Slice
-from ...cluster.failures import FAILED, Event, faults_in, lasting_failures, not_started
+from ...cluster.applications.blueprints import Slice
+from ...cluster.applications.failures import FAILED, Event, faults_in, lasting_failures, not_started
+from ...cluster.applications.slice_plan import SlicePlan, minimums, shows
 from ...cluster.look import Look
 from ...cluster.report import short, some
-from ...cluster.slice_plan import SlicePlan, minimums, shows
 from ..session import Session
 from .messages import continued, listed
 from .new_events import NewEvents

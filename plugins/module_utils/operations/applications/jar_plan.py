@@ -12,8 +12,8 @@ from pathlib import Path
 
 from ...basics.findings import Finding, about
 from ...basics.option_names import named
-from ...cluster.needs import Manifest
-from ...cluster.refusals import ASK_STATUS
+from ...cluster.applications.needs import Manifest
+from ...cluster.members.refusals import ASK_STATUS
 from ...host.jars.archive import UnfitJar, verify
 from ...host.jars.search import JarSearch
 from ...host.jars.slice_jar import is_same_code, read_slice

@@ -31,11 +31,11 @@ from ...basics.errors import AetherError
 from ...basics.files import sync
 from ...basics.findings import Finding, about
 from ...basics.waiting import SOON, Polled
-from ...cluster.libraries import Library
+from ...cluster.applications.libraries import Library
+from ...cluster.applications.slice_plan import SlicePlan
 from ...cluster.look import Look
-from ...cluster.refusals import found as refusals_for
-from ...cluster.refusals import not_in_inventory
-from ...cluster.slice_plan import SlicePlan
+from ...cluster.members.refusals import found as refusals_for
+from ...cluster.members.refusals import not_in_inventory
 from ...host.disk import Answers, OwnDisks
 from ...host.jars.archive import Jar, UnfitJar, opened
 from ...host.jars.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of

@@ -16,9 +16,9 @@ from collections.abc import Collection, Sequence
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base
-from ...cluster.refusals import causes_first
+from ...cluster.applications.slice_plan import SlicePlan
+from ...cluster.members.refusals import causes_first
 from ...cluster.report import columns, short, some
-from ...cluster.slice_plan import SlicePlan
 from .. import via_leader
 
 OFTEN = 3  # from so many times on, a group is said once

@@ -15,8 +15,8 @@ from collections.abc import Sequence
 
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
-from ...cluster.migrations import COMPLETED, FAILED, Schema, after_failure, if_it_hangs
-from ...cluster.slice_plan import Policy
+from ...cluster.applications.migrations import COMPLETED, FAILED, Schema, after_failure, if_it_hangs
+from ...cluster.applications.slice_plan import Policy
 from ...host.jars.slice_jar import BLUEPRINT, BlueprintJar
 from ..session import Session
 from ..via_leader import ask, write_through

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from ...cluster.failures import Event
+from ...cluster.applications.failures import Event
 from ..session import Session
 
 

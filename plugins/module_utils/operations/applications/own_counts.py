@@ -13,8 +13,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from ...cluster.blueprints import Slice, default_minimum_of
-from ...cluster.failures import changed_by_autoscaler
+from ...cluster.applications.blueprints import Slice, default_minimum_of
+from ...cluster.applications.failures import changed_by_autoscaler
 from ...saving.blueprint_files import as_written
 from ..routes import read_routing
 from ..session import Session

@@ -15,13 +15,10 @@ from dataclasses import replace
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import base
-from ...cluster.blueprint_text import undecided_minimums
-from ...cluster.blueprints import Blueprint, Document, Slice
-from ...cluster.failures import removed_by_product
-from ...cluster.look import Layout, Look
-from ...cluster.refusals import unsafe_to_write
-from ...cluster.report import short, some
-from ...cluster.slice_plan import (
+from ...cluster.applications.blueprint_text import undecided_minimums
+from ...cluster.applications.blueprints import Blueprint, Document, Slice
+from ...cluster.applications.failures import removed_by_product
+from ...cluster.applications.slice_plan import (
     Change,
     Policy,
     SlicePlan,
@@ -30,7 +27,10 @@ from ...cluster.slice_plan import (
     plan_delete,
     plan_scale,
 )
-from ...cluster.succession import running_version, with_id
+from ...cluster.applications.succession import running_version, with_id
+from ...cluster.look import Layout, Look
+from ...cluster.members.refusals import unsafe_to_write
+from ...cluster.report import short, some
 from ..session import Session
 from ..step_log import StepLog
 from ..via_leader import ask, key_refusals, nobody_answers

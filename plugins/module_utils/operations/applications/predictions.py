@@ -17,11 +17,11 @@ from ...basics.causes import by_cause
 from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
 from ...basics.names import base
-from ...cluster.needs import Manifest
-from ...cluster.new_version import NewVersion, topics_of
-from ...cluster.open_routes import CONSENT, opened_by_slices
-from ...cluster.shared_routes import taken_routes
-from ...cluster.slice_plan import SlicePlan
+from ...cluster.applications.needs import Manifest
+from ...cluster.applications.new_version import NewVersion, topics_of
+from ...cluster.applications.open_routes import CONSENT, opened_by_slices
+from ...cluster.applications.shared_routes import taken_routes
+from ...cluster.applications.slice_plan import SlicePlan
 from ...host.jars.slice_jar import UnfitJar, read_slice
 from ..heap import heap_warnings
 from ..route_security import public_members

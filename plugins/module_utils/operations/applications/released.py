@@ -20,8 +20,8 @@ from dataclasses import dataclass, field
 from ...api.redaction import to_show, without_queries
 from ...basics.errors import Data
 from ...basics.names import base
-from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
-from ...cluster.placement import Numbers, wanted_numbers
+from ...cluster.applications.blueprints import Blueprint, Document, Slice, from_toml, made_of
+from ...cluster.applications.placement import Numbers, wanted_numbers
 from ...saving.blueprint_files import (
     after_rollbacks,
     as_note,

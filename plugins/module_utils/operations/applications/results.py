@@ -11,9 +11,9 @@ from functools import reduce
 
 from ...basics.errors import Data
 from ...basics.option_names import named
-from ...cluster.blueprints import Slice
+from ...cluster.applications.blueprints import Slice
+from ...cluster.applications.slice_plan import Outcome, SlicePlan, as_shown
 from ...cluster.report import short
-from ...cluster.slice_plan import Outcome, SlicePlan, as_shown
 from ..generation import Rollout
 from ..session import Session, common_result
 from .deployment import Deployment

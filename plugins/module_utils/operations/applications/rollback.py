@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from ...basics.errors import AetherError
-from ...cluster.slice_plan import ALLOWABLE, STAY, Outcome, Policy, SlicePlan
+from ...cluster.applications.slice_plan import ALLOWABLE, STAY, Outcome, Policy, SlicePlan
 from ..generation import Rollout
 from ..session import Session
 from .messages import continued

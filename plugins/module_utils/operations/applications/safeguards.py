@@ -13,8 +13,8 @@ from ...basics.errors import Options
 from ...basics.findings import ERROR, Finding
 from ...basics.names import base, version_of
 from ...basics.option_names import named
+from ...cluster.applications.slice_plan import SlicePlan
 from ...cluster.report import short, some
-from ...cluster.slice_plan import SlicePlan
 from .jars import Jars
 from .predictions import read_manifests
 from .released import Record

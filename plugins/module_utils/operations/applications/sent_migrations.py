@@ -11,7 +11,7 @@ import json
 from collections.abc import Collection
 from contextlib import suppress
 
-from ...cluster.migrations import Files
+from ...cluster.applications.migrations import Files
 from ..session import Session
 from ..via_leader import ask
 from .released import write_note

@@ -16,8 +16,8 @@ from statistics import mode
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.members.host import Host
 from ..session import Session, common_result
 from ..via_leader import refused
 from .jars import Jars

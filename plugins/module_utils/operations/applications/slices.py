@@ -15,12 +15,12 @@ from contextlib import contextmanager
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
-from ...cluster.blueprints import Blueprint
-from ...cluster.extra_instances import Extra
+from ...cluster.applications.blueprints import Blueprint
+from ...cluster.applications.extra_instances import Extra
+from ...cluster.applications.slice_plan import Outcome, Policy, SlicePlan
 from ...cluster.look import Look
+from ...cluster.members.serving_capacity import Room
 from ...cluster.model import View
-from ...cluster.serving_capacity import Room
-from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...saving.difference import Step
 from ...saving.saved import Saved
 from ...saving.state import State

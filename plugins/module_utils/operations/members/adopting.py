@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ...basics.findings import Finding
-from ...cluster.host import Host
+from ...cluster.members.host import Host
 from ...host.jars.jar_folder import path_of
 
 

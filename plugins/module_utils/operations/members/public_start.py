@@ -14,11 +14,11 @@ from collections.abc import Sequence
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...basics.options import required
-from ...cluster.host import Host
+from ...cluster.applications.needs import Route
+from ...cluster.applications.open_routes import opened_by_start
 from ...cluster.look import Look
-from ...cluster.needs import Route
-from ...cluster.open_routes import opened_by_start
-from ...cluster.plan import Step
+from ...cluster.members.host import Host
+from ...cluster.members.plan import Step
 from ...saving.choice import choose
 from ...saving.host_states import HostStates
 from ..applications.jars import Jars

@@ -13,8 +13,7 @@ from dataclasses import replace
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.waiting import Lasting, Polled
-from ...cluster.look import Look, reasons_as_data
-from ...cluster.placement import (
+from ...cluster.applications.placement import (
     GIVEN_UP_AFTER,
     SETTLING,
     given_up,
@@ -22,13 +21,14 @@ from ...cluster.placement import (
     unsettled,
     unsettled_line,
 )
+from ...cluster.applications.stale_entries import long_blocking, members_to_restart
+from ...cluster.look import Look, reasons_as_data
 from ...cluster.report import status_table
-from ...cluster.stale_entries import long_blocking, members_to_restart
 from ...cluster.unasked import lacking_endpoints, unasked_nodes
+from ..data.whole_copies import LAG_PASSES_WITHIN, members_to_cure, wait_for_copies
 from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from .hanging_writes import writes_hang
-from .whole_copies import LAG_PASSES_WITHIN, members_to_cure, wait_for_copies
 
 ARGUMENT_SPEC: Data = {
     "require": {"type": "str", "choices": ["majority", "complete"], "default": "majority"},

@@ -20,14 +20,14 @@ from ...basics.causes import explain
 from ...basics.errors import AetherError, Data
 from ...basics.options import with_defaults
 from ...basics.waiting import Polled
-from ...cluster.host import Host
-from ...cluster.plan import Plan, Step, Want
+from ...cluster.members.host import Host
+from ...cluster.members.plan import Plan, Step, Want
 from ...host.installed.belonging import with_identity
 from ...host.scratch import Node, Runner, last_words
-from ..members import node as node_operation
 from ..members import quorum_check
-from ..members.plan_info import PASSING
-from ..members.steps import steps_for
+from ..members.plan.plan_info import PASSING
+from ..members.plan.steps import steps_for
+from ..members.step import node as node_operation
 from ..session import MemberHost, Session
 
 # Seconds

@@ -15,8 +15,8 @@ from ...basics.causes import by_cause, with_views
 from ...basics.errors import AetherError, Data
 from ...basics.options import options
 from ...basics.waiting import SOON, Polled, Waited
-from ...cluster.refusals import unsafe_to_write
-from ...cluster.stored_limits import too_many_settings
+from ...cluster.applications.stored_limits import too_many_settings
+from ...cluster.members.refusals import unsafe_to_write
 from ...host.config.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
 from ..via_leader import (

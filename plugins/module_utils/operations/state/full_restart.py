@@ -17,7 +17,7 @@ from pathlib import Path
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
-from ...cluster.host import read_hosts
+from ...cluster.members.host import read_hosts
 from ...saving import restart_journal, saved
 from ...saving.layout import folder_name
 from ..session import Session

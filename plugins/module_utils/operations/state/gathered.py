@@ -27,9 +27,9 @@ from ...basics.findings import Finding, about
 from ...basics.names import base
 from ...basics.option_names import named
 from ...basics.times import utc
-from ...cluster import extra_instances
-from ...cluster.blueprints import Blueprint, Document
-from ...cluster.failures import removed_by_product
+from ...cluster.applications import extra_instances
+from ...cluster.applications.blueprints import Blueprint, Document
+from ...cluster.applications.failures import removed_by_product
 from ...cluster.look import Look
 from ...cluster.report import columns
 from ...saving import saved, stored, tasks

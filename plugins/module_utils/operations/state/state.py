@@ -26,14 +26,14 @@ from ...basics.option_names import named
 from ...basics.options import options, required
 from ...basics.text_files import read_text
 from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
-from ...cluster.blueprints import Blueprint, from_toml
-from ...cluster.count_rule import CountRule
+from ...cluster.applications.blueprints import Blueprint, from_toml
+from ...cluster.applications.count_rule import CountRule
+from ...cluster.applications.needs import Manifest
+from ...cluster.applications.open_routes import opened_by_slices
+from ...cluster.applications.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
+from ...cluster.applications.stored_limits import too_many_settings
 from ...cluster.look import Look
-from ...cluster.needs import Manifest
-from ...cluster.open_routes import opened_by_slices
-from ...cluster.refusals import unsafe_to_write
-from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
-from ...cluster.stored_limits import too_many_settings
+from ...cluster.members.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar
 from ...host.jars.slice_jar import read_slice
 from ...saving import restart_journal, saved

@@ -12,11 +12,11 @@ from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
-from ...cluster.host import read_hosts
+from ...cluster.members.host import read_hosts
 from ...saving import restart_journal, saved
 from ..applications.jars import Jars
 from ..applications.predictions import on_the_source, read_manifests
-from ..members.steps import generation_to_start
+from ..members.plan.steps import generation_to_start
 from ..session import Session
 from ..via_leader import refused
 from . import full_restart

@@ -12,7 +12,7 @@ import sys
 from ...api.client import Client, Endpoint, Write
 from ...basics.errors import Data, Options
 from ...basics.options import options, required
-from ...cluster.load import THRESHOLDS
+from ...cluster.load.member_load import THRESHOLDS
 from ..session import Session
 from ..via_leader import bad_input
 from .for_all import SPEC, Shown, set_for_all

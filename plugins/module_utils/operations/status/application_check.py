@@ -20,7 +20,7 @@ from ...basics.causes import by_cause, in_words
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import LABEL, Finding, about
 from ...basics.option_names import named
-from ...cluster.answers import Answered
+from ...cluster.applications.answers import Answered
 from ...cluster.model import Trouble
 from ..session import Session
 from .attention import ITEM, flagged

@@ -13,15 +13,15 @@ from typing import Any, Protocol
 
 from ...basics.causes import by_cause
 from ...basics.findings import Finding, Opening, about
-from ...cluster.extra_instances import Extra, describe
-from ...cluster.failures import Event
+from ...cluster.applications.extra_instances import Extra, describe
+from ...cluster.applications.failures import Event
+from ...cluster.applications.placement import given_up, not_activated, unsettled_slice
+from ...cluster.applications.routes import Routing
+from ...cluster.applications.shared_routes import describe_shared_routes
+from ...cluster.applications.stale_entries import BLOCKED, Place
 from ...cluster.look import Look
-from ...cluster.placement import given_up, not_activated, unsettled_slice
 from ...cluster.remedies import command_for, play_for
 from ...cluster.report import DAY, WIDTH, short, some
-from ...cluster.routes import Routing
-from ...cluster.shared_routes import describe_shared_routes
-from ...cluster.stale_entries import BLOCKED, Place
 from ...saving.keepers import Report, is_saved
 
 NO_REMEDY = "No playbook fixes this."

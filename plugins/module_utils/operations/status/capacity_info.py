@@ -14,16 +14,16 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import WARNING, Finding
 from ...basics.option_names import named
 from ...basics.options import options
-from ...cluster.capacity import ADD_NODE, CRITICAL, LEVELS, OK, advise
 from ...cluster.heap import HeapEstimate
-from ...cluster.host import Host, read_hosts
-from ...cluster.load import Load, Machine, milliseconds
+from ...cluster.load.capacity import ADD_NODE, CRITICAL, LEVELS, OK, advise
+from ...cluster.load.member_load import Load, Machine, milliseconds
+from ...cluster.load.sizing import PROFILES
+from ...cluster.load.slice_load import SliceLoad, slice_loads
 from ...cluster.look import Look
-from ...cluster.refusals import MOST
+from ...cluster.members.host import Host, read_hosts
+from ...cluster.members.refusals import MOST
 from ...cluster.remedies import command_for
 from ...cluster.report import columns
-from ...cluster.sizing import PROFILES
-from ...cluster.slice_load import SliceLoad, slice_loads
 from ..heap import estimate_heap
 from ..measuring import measure
 from ..session import Session, common_result

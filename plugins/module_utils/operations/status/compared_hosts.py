@@ -11,9 +11,9 @@ import shlex
 from collections.abc import Sequence
 
 from ...basics.findings import ERROR, Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
-from ..members.comparison import Comparison, merged
+from ...cluster.members.host import Host
+from ..members.plan.comparison import Comparison, merged
 from .attention import flagged
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.

@@ -11,9 +11,9 @@ from collections.abc import Mapping, Sequence
 from ...api.deadlines import leave
 from ...api.minting import by_hand, times_of
 from ...basics.errors import Data
-from ...cluster.load import Load, rounded
+from ...cluster.applications.placement import unsettled
+from ...cluster.load.member_load import Load, rounded
 from ...cluster.look import Look
-from ...cluster.placement import unsettled
 from ...cluster.report import short
 from ..measuring import SHORT_WINDOW, measure
 from ..session import Session, cluster_data

@@ -14,8 +14,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ...basics.findings import Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.members.host import Host
 from ...cluster.model import DECOMMISSIONED, DRAINING
 
 END_IT = "When its maintenance is over, end the drain of {}, which also restores lowered counts:"

@@ -15,24 +15,24 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.standby import Standby
 from ...basics.waiting import Polled, wait_until
-from ...cluster.count_rule import VARIABLE, describe_changes
-from ...cluster.failures import Event, not_started, removed_by_product
-from ...cluster.host import Host
+from ...cluster.applications.count_rule import VARIABLE, describe_changes
+from ...cluster.applications.failures import Event, not_started, removed_by_product
+from ...cluster.applications.migrations import holding, in_effect
+from ...cluster.applications.routes import Routing
+from ...cluster.applications.stale_entries import blocking
 from ...cluster.look import Look
-from ...cluster.migrations import holding, in_effect
-from ...cluster.routes import Routing
-from ...cluster.stale_entries import blocking
+from ...cluster.members.host import Host
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers
 from ...saving.versions import Report
 from ..applications.count_plan import count_members, plan_counts, rule_of
 from ..applications.own_counts import doubtful_subscribers
 from ..applications.released import unfinished_deployments
+from ..data.whole_copies import wait_for_copies
 from ..generation import Generation
 from ..heap import estimate_heap
-from ..members.comparison import Comparison
-from ..members.hung_nodes import with_causes
-from ..members.whole_copies import wait_for_copies
+from ..members.plan.comparison import Comparison
+from ..members.plan.hung_nodes import with_causes
 from ..route_security import read_open_routes, read_stored_overrides
 from ..routes import confirmed_routing
 from ..session import Session

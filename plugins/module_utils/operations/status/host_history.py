@@ -12,11 +12,11 @@ from dataclasses import replace
 
 from ...basics.errors import Data
 from ...basics.findings import Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.members.host import Host
 from ...cluster.quorum import majority
-from ..members.identities import misleading_codes, wrong_identities
-from ..members.old_nodes import OF_OLD_NODES, old_nodes, way_to_move
+from ..members.plan.identities import misleading_codes, wrong_identities
+from ..members.plan.old_nodes import OF_OLD_NODES, old_nodes, way_to_move
 from .attention import flagged, of_nodes
 
 STRANGER = (

@@ -19,16 +19,16 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...basics.query import Query
 from ...basics.waiting import Polled, Waited
-from ...cluster.host import Host, read_hosts
+from ...cluster.applications.placement import SETTLING, not_activated, unsettled, unsettled_line
+from ...cluster.applications.slice_plan import has_shown_minimum
+from ...cluster.applications.slice_table import imbalance, slice_table
 from ...cluster.look import Look
-from ...cluster.placement import SETTLING, not_activated, unsettled, unsettled_line
+from ...cluster.members.host import Host, read_hosts
 from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
-from ...cluster.slice_plan import has_shown_minimum
-from ...cluster.slice_table import imbalance, slice_table
 from ...saving.keepers import sentence
 from ..applications.count_plan import RULE_SPEC
 from ..applications.released import read_held_slices
-from ..members.comparison import Comparison, compare
+from ..members.plan.comparison import Comparison, compare
 from ..members.quorum_check import holds
 from ..route_security import CONSENT_SPEC
 from ..session import SECOND_LOOK, Session, common_result

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from ...basics.findings import Finding
-from ...cluster.host import FILTER_MISSING
 from ...cluster.look import Look
-from ...cluster.refusals import OUTDATED
+from ...cluster.members.host import FILTER_MISSING
+from ...cluster.members.refusals import OUTDATED
 from ...cluster.remedies import play_for
 from .attention import flagged
 

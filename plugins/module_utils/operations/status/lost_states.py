@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...basics.findings import Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.members.host import Host
 from ...saving.host_states import TO_DISCARD, HostStates
 from ...saving.restart_journal import RestartRun, interrupted_run
 from .attention import flagged

@@ -13,11 +13,11 @@ import re
 from collections.abc import Sequence
 
 from ...basics.findings import Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.members.host import Host
 from ...cluster.model import View
 from ...host.installed.belonging import LIST_ALL_IDS, node_id_of, peers_of
-from ..members.identities import ABOUT_HEALTH, ABOUT_LISTS
+from ..members.plan.identities import ABOUT_HEALTH, ABOUT_LISTS
 from .attention import of_nodes
 
 INVENTED_ID = re.compile(r"node-.+-\d{4,5}")  # of a peer that was given as HOST:PORT

@@ -14,14 +14,14 @@ from itertools import chain
 
 from ...basics.errors import Data, Options
 from ...basics.options import options, with_defaults
-from ...cluster.host import Host, read_hosts
+from ...cluster.applications.placement import unsettled
 from ...cluster.look import Look
-from ...cluster.placement import unsettled
+from ...cluster.members.host import Host, read_hosts
 from ...cluster.report import status_table
-from ..members import plan_info
-from ..members.hosts import disk_lists, wanted
-from ..members.plan_checks import silent
-from ..members.steps import generation_to_start
+from ..members.plan import plan_info
+from ..members.plan.hosts import disk_lists, wanted
+from ..members.plan.plan_checks import silent
+from ..members.plan.steps import generation_to_start
 from ..session import Session, common_result
 from .document import SUBSETS, gather
 

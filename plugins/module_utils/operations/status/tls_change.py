@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...basics.findings import Finding
-from ...cluster.host import Host
 from ...cluster.look import Look
-from ...cluster.setting_changes import setting_changes
+from ...cluster.members.host import Host
+from ...cluster.members.setting_changes import setting_changes
 from .attention import flagged
 
 EFFECTS = ("tls", "silent")

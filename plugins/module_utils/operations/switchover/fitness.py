@@ -12,10 +12,10 @@ from dataclasses import replace
 from ...api.application import Requests
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Lasting, Polled
-from ...cluster.answers import measure, unproven
+from ...cluster.applications.answers import measure, unproven
 from ...cluster.report import short
 from ...cluster.switchover.sides import Expected
-from ..members.trial import application_of, applications
+from ..members.step.trial import application_of, applications
 from ..route_security import read_open_routes
 from ..routes import read_routing
 from ..session import Session

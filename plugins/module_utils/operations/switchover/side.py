@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from ...basics.errors import Data, Options
 from ...basics.options import options
-from ...cluster.balancers import CHECKS_TO_RISE
+from ...cluster.members.balancers import CHECKS_TO_RISE
 from ..route_security import CONSENT_SPEC
 from ..session import Session
 from . import copy, fitness, standby, survey, traffic

@@ -9,16 +9,16 @@ from __future__ import annotations
 from dataclasses import asdict
 
 from ...basics.errors import AetherError, Data, Options
-from ...cluster.data_loss import UNKNOWN
-from ...cluster.refusals import FOREIGN
+from ...cluster.data.data_loss import UNKNOWN
+from ...cluster.members.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
 from ...saving.blueprint_files import held_slices
 from ...saving.fingerprint import fingerprint
 from ...saving.keepers import ask_keepers
 from ...saving.state import declared_counts
-from ..members.health_checks import HealthChecks
-from ..members.new_access import open_routes
-from ..members.trial import application_of
+from ..members.plan.new_access import open_routes
+from ..members.step.health_checks import HealthChecks
+from ..members.step.trial import application_of
 from ..session import Session
 from ..state.gathered import Gathered, check
 

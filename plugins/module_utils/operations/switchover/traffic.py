@@ -11,9 +11,9 @@ from collections.abc import Callable, Sequence
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Polled
-from ...cluster.balancers import Records, checking
+from ...cluster.members.balancers import Records, checking
 from ...cluster.switchover.sides import Expected
-from ..members.health_checks import HealthChecks
+from ..members.step.health_checks import HealthChecks
 from ..session import Session
 
 SHORTEST_WAIT = 15.0  # seconds

@@ -19,7 +19,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from aether.basics.errors import AetherError
-from aether.cluster.balancers import DOWN, UP, Balancer
+from aether.cluster.members.balancers import DOWN, UP, Balancer
 from aether.host.notes.notes import BALANCERS
 from aether.saving import stored
 from aether.saving.versions import MOST

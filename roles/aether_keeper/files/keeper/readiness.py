@@ -14,7 +14,12 @@ from aether.basics.errors import AetherError
 from aether.basics.waiting import Lasting
 from aether.cluster.model import ACTIVE
 from aether.host.notes.maintenance import is_marked
-from aether.operations.members.serving import HANGS, QUESTION_TIMEOUT, RouteCheck, why_not_serving
+from aether.operations.members.step.serving import (
+    HANGS,
+    QUESTION_TIMEOUT,
+    RouteCheck,
+    why_not_serving,
+)
 from aether.operations.session import Session
 from aether.operations.state.upkeep import RENEWAL
 from aether.saving.versions import Keepers

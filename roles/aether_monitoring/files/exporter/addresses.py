@@ -12,8 +12,8 @@ from contextlib import suppress
 from aether.api.endpoints import Endpoint, parse_endpoints
 from aether.basics.errors import AetherError
 from aether.cluster.look import Look
+from aether.cluster.members.ids import name_in
 from aether.cluster.model import View
-from aether.generations.rc4.ids import name_in
 
 
 class Addresses:

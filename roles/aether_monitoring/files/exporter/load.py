@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from aether.cluster.counters import Calls, Counters, Usage, combined, usage_between
+from aether.cluster.load.counters import Calls, Counters, Usage, combined, usage_between
 from aether.cluster.model import View
 
 from .values import Sample

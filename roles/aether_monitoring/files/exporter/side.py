@@ -23,14 +23,14 @@ from aether.api.endpoints import at_port
 from aether.api.minting import by_hand, times_of
 from aether.basics.errors import AetherError
 from aether.basics.standby import Standby
-from aether.cluster.answers import Answered
-from aether.cluster.failures import Event
+from aether.cluster.applications.answers import Answered
+from aether.cluster.applications.failures import Event
+from aether.cluster.applications.routes import MemberRoutes, routing_of
 from aether.cluster.look import Look
+from aether.cluster.members.ids import name_in
 from aether.cluster.model import Trouble, View
 from aether.cluster.operator_warnings import OperatorWarning
-from aether.cluster.routes import MemberRoutes, routing_of
 from aether.cluster.standby import prevailing
-from aether.generations.rc4.ids import name_in
 from aether.generations.session import Session
 from aether.operations.routes import with_delivery
 from aether.saving.keepers import ask_keepers

@@ -13,11 +13,11 @@ from typing import Any
 
 from aether.basics.findings import Finding
 from aether.basics.times import seconds_of
-from aether.cluster.answers import Answered
-from aether.cluster.failures import Event, removed_by_product
+from aether.cluster.applications.answers import Answered
+from aether.cluster.applications.failures import Event, removed_by_product
+from aether.cluster.applications.routes import Routing
 from aether.cluster.look import Look
 from aether.cluster.operator_warnings import OperatorWarning, open_warnings
-from aether.cluster.routes import Routing
 from aether.saving.keepers import Report
 
 Sample = tuple[Any, ...]

@@ -12,7 +12,7 @@ from collections.abc import Collection
 from pathlib import Path
 
 from aether.basics.files import read_json, replacing
-from aether.generations.rc4.launch_rules import Launch
+from aether.cluster.members.launch_rules import Launch
 from aether.host.notes.notes import LAUNCHES, USED_IDS
 from aether.host.system.machine import read_text
 

@@ -19,7 +19,7 @@ from weakref import WeakSet
 from aether.api.admin_key import admin_key
 from aether.api.exchange import NoResponse, Outgoing
 from aether.api.standard_http import StandardConnections
-from aether.generations.rc4.launch_rules import Report
+from aether.cluster.members.launch_rules import Report
 from aether.host.installed.booting import ask_at_once
 from aether.host.installed.launcher_files import Listed
 

@@ -14,8 +14,8 @@ import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 
-from aether.generations.rc4.ids import fresh_number, id_of, name_in, number_of
-from aether.generations.rc4.launch_rules import (
+from aether.cluster.members.ids import fresh_number, id_of, name_in, number_of
+from aether.cluster.members.launch_rules import (
     FOUNDERS,
     Launch,
     Report,

@@ -11,7 +11,7 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import parse_qsl
 
-from simnode.http import Request, Response
+from .http import Request, Response
 
 
 class Failure(Exception):

@@ -11,10 +11,9 @@ from dataclasses import asdict
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
-from simnode.http import Request, Response
-
 from . import blueprints, handlers, records, repository, seats, streams, tuning, views
 from .answers import Failure, body_of, problem, pruned
+from .http import Request, Response
 from .node import Node
 from .serving import caller
 from .settings import ROLES

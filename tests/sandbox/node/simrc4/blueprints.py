@@ -11,11 +11,9 @@ import tomllib
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
-from simnode import database
-from simnode.http import Request
-
-from . import preflight, repository, slices, targets
+from . import database, preflight, repository, slices, targets
 from .answers import Failure, body_of, number_in_query
+from .http import Request
 from .slices import base_of, having
 from .state import Table, without
 

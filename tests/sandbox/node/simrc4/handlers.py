@@ -8,9 +8,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from simnode.http import Request
-
 from .answers import Failure
+from .http import Request
 from .state import Table
 
 if TYPE_CHECKING:

@@ -14,16 +14,15 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from simnode.meter import Meter
-from simnode.tls import realm
-
 from . import copies, seats, slices, targets
 from .answers import Failure
 from .disk import Disk
 from .membership import BOOT_GRACE, Membership
+from .meter import Meter
 from .settings import Settings
 from .state import Beacon, State, Table
 from .switches import Switches
+from .tls import realm
 
 BOOT, SYNC, DRAIN, STOP = 3.0, 1.0, 3.0, 2.0  # seconds; none of them was measured
 STOP_LIMIT, FLUSH = 30.0, 5.0

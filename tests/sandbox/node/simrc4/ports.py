@@ -11,10 +11,9 @@ import ssl
 from collections.abc import Awaitable, Callable
 from functools import partial
 
-from simnode.http import HttpServer, Request, Response
-from simnode.tls import Certificate
-
+from .http import HttpServer, Request, Response
 from .node import Node
+from .tls import Certificate
 
 Handler = Callable[[Request], Awaitable[Response]]
 

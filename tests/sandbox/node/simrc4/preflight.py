@@ -10,10 +10,9 @@ import re
 import tomllib
 from typing import TYPE_CHECKING
 
-from simnode.application import PARAMETER
-
 from . import repository, tuning
 from .answers import Failure
+from .routes import PARAMETER
 from .settings import shown_configuration
 from .state import Table
 

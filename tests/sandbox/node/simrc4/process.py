@@ -12,19 +12,18 @@ import os
 import secrets
 import signal
 import socket
+import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from simnode.__main__ import end_with_the_parent
-from simnode.http import Request, Response
-
 from . import api, serving
 from .answers import problem
 from .datagrams import Datagrams, Source, resolved
 from .disk import Disk
+from .http import Request, Response
 from .membership import NOTICE
 from .node import Node
 from .ports import close_ports, open_ports
@@ -228,3 +227,14 @@ def main(arguments: Sequence[str], packed: Mapping[str, Any]) -> int:
         return await Process(node).run()
 
     return asyncio.run(live())
+
+
+def end_with_the_parent():
+    """End with the JAR's launcher, which holds the standard input open."""
+
+    def watch():
+        while os.read(0, 4096):
+            pass
+        os._exit(137)
+
+    threading.Thread(target=watch, daemon=True).start()

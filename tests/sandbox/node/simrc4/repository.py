@@ -13,10 +13,8 @@ import json
 import zipfile
 from typing import TYPE_CHECKING
 
-from simnode.http import Request, Response
-from simnode.repository import path_of
-
 from .answers import Failure
+from .http import Request, Response
 from .state import Table
 
 if TYPE_CHECKING:
@@ -115,3 +113,9 @@ def _coordinates(folder: str) -> str:
     if len(parts) < 3:
         raise Failure(400, "Cannot parse path: %s" % folder)
     return ":".join([".".join(parts[:-2]), *parts[-2:]])
+
+
+def path_of(name: str) -> str:
+    group, artifact, version, *classifier = name.split(":")
+    folder = "%s/%s/%s" % (group.replace(".", "/"), artifact, version)
+    return "%s/%s.jar" % (folder, "-".join([artifact, version, *classifier]))

@@ -8,10 +8,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from simnode.http import Request
-
 from . import admission
 from .answers import Failure, body_of, query
+from .http import Request
 from .state import Table
 
 if TYPE_CHECKING:

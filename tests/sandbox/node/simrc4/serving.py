@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from simnode.http import Request, Response
-
 from . import slices
 from .answers import Failure, problem
+from .http import Request, Response
 from .settings import Key, derived_key
 
 if TYPE_CHECKING:

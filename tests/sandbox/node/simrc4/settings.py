@@ -16,10 +16,9 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from simnode.settings import _shown as shown_configuration
-
 from . import admission
 from .disk import Disk
+from .shown_settings import shown_configuration
 from .switches import Switches
 
 CLUSTER_NAME = re.compile(r"[a-z]([a-z0-9-]{0,61}[a-z0-9])?")

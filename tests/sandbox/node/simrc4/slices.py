@@ -11,10 +11,8 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from simnode import database
-from simnode.application import HOLDING, Route
-
-from . import handlers, preflight, repository
+from . import database, handlers, preflight, repository
+from .routes import Route
 from .state import Table
 
 if TYPE_CHECKING:
@@ -130,7 +128,7 @@ def _is_held(node: Node, artifact: str) -> bool:
 
 def held_by(node: Node, schema: Table) -> list[str]:
     """The slices that cannot become active because of a migration."""
-    if schema["status"] not in (*HOLDING, "FAILED"):
+    if schema["status"] not in (*database.HOLDING, "FAILED"):
         return []
     owner = base_of(schema["owningBlueprint"])
     return [a for a, target in node.state.targets.items() if base_of(target["owner"]) == owner]

@@ -45,7 +45,7 @@ class State(NamedTuple):
     routes: Table = {}  # artifact -> list of method, path, security
     handlers: Table = {}  # category/section/artifact/method -> its entry
     schemas: Table = {}
-    databases: Table = {}  # see simnode/database.py
+    databases: Table = {}  # see database.py
     uploads: Table = {}  # path in the cluster's repository -> size, checksums, content
     thresholds: Table = DEFAULT_THRESHOLDS
     overrides: Table = {}

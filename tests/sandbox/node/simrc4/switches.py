@@ -12,10 +12,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, fields
 from typing import Any
 
-from simnode.switches import DEFAULT_FILE
-from simnode.switches import Switches as AprilSwitches
-
-OWN_FILE = "/etc/aether-sim-rc4.json"  # April's node refuses names that it does not know
+FILE = "/etc/aether-sim.json"
 PREFIX = "AETHER_SIM_"
 TRUTH = {"1": True, "true": True, "yes": True, "0": False, "false": False, "no": False}
 
@@ -67,7 +64,7 @@ class Switches:
     damage_delay: float = 20.0  # so long a damaged copy keeps pace
     warm_up: float = 3.0  # after forming: no lifecycle states, and 500 for events and alerts
 
-    # Faults and figures, named as those of April's node.
+    # Faults and figures.
     never_ready: bool = False
     boot_delay: float = 0.0
     stop_delay: float = 0.0
@@ -83,7 +80,7 @@ class Switches:
     stuck_migration: bool = False
     artifacts: str = ""  # artifacts that begin so need no file, and serve no route
     certificate_days: float = 7.0
-    # The load, as in April's switches.
+    # The load.
     cpu: float = 0.12
     other_cpu: float = 0.0
     cores: float = 2.0
@@ -123,12 +120,12 @@ def _typed(name: str, value: Any) -> Any:
 
 
 def load(packed: Mapping[str, Any], environ: Mapping[str, str]) -> Switches:
-    """From the JAR, April's file, the own file and the environment. The later one wins."""
+    """From the JAR, the file and the environment. The later one wins."""
     values = dict(packed)
-    for path in (environ.get(PREFIX + "SWITCHES", DEFAULT_FILE), OWN_FILE):
-        if os.path.exists(path):
-            with open(path, encoding="utf-8") as file:
-                values.update(json.load(file))
+    path = environ.get(PREFIX + "SWITCHES", FILE)
+    if os.path.exists(path):
+        with open(path, encoding="utf-8") as file:
+            values.update(json.load(file))
     values.update({k[len(PREFIX) :].lower(): v for k, v in environ.items() if k.startswith(PREFIX)})
-    foreign = {"switches", *(field.name for field in fields(AprilSwitches))} - set(KINDS)
-    return Switches().update({k: v for k, v in values.items() if k not in foreign})
+    values.pop("switches", None)
+    return Switches().update(values)

@@ -18,10 +18,9 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
-from simnode.http import HttpServer, Request, Response
-from simnode.testing import free_ports
-
 from .disk import LayeredDisk
+from .free_ports import free_ports
+from .http import HttpServer, Request, Response
 from .node import Node
 from .ports import close_ports, open_ports
 from .world import World

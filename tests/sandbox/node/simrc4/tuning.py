@@ -8,10 +8,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from simnode.http import HandWritten, Request, Response
-from simnode.settings import HIDDEN, SENSITIVE
-
 from .answers import Failure, body_of
+from .http import HandWritten, Request, Response
+from .shown_settings import HIDDEN, SENSITIVE
 from .state import Table, without
 
 if TYPE_CHECKING:

@@ -9,10 +9,9 @@ from __future__ import annotations
 from datetime import datetime, timezone
 from typing import TYPE_CHECKING
 
-from simnode.http import Request, Response
-
 from . import copies, seats, slices
 from .answers import Failure, number_in_query, query
+from .http import Request, Response
 from .state import Table, without
 
 if TYPE_CHECKING:

@@ -15,10 +15,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from simnode.http import Request, Response
-
 from . import admission, api, serving
 from .disk import MemoryDisk
+from .http import Request, Response
 from .node import Node
 from .settings import Refusal, derived_key, read
 from .state import Beacon

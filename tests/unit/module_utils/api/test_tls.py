@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from cryptography import x509
 from support.clusters.fakes import run
 from simnode.testing import SimCluster
-from simnode.tls import Certificate
+from simrc4.tls import Certificate
 from support.clusters.tls_servers import node_context, served
 
 RECORDINGS = Path(__file__).resolve().parents[3] / "recordings" / "rc1" / "tls"

@@ -11,7 +11,9 @@ import codecs
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.text_files import read_text
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import from_toml
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+    from_toml,
+)
 
 TEXT = '# Für alle\nid = "org.example:shop:1.0.0"\n\n[[slices]]\nartifact = "org.example:a:1.0.0"\n'
 WINDOWS = TEXT.replace("\n", "\r\n")

@@ -10,9 +10,9 @@ import re
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.refusals import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.refusals import (
     ASK_STATUS,
     unsafe_to_write,
 )
@@ -21,8 +21,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.hosts import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.hosts import (
     wanted,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info

@@ -5,7 +5,7 @@
 """Whose word makes a node dead, and when a full restart stops the nodes."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import full_restart
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members import full_restart
 from support.clusters.builders import cluster, gone, member
 from support.clusters.restart_looks import FIVE, THREE, codes, healthy, plan_restart, started
 

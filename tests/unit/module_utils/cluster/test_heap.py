@@ -7,14 +7,14 @@
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import capacity
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.heap import (
     HeapEstimate,
     Samples,
     Serving,
     estimate,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import Load
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import capacity
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.member_load import Load
 from hypothesis import given
 from hypothesis import strategies as st
 

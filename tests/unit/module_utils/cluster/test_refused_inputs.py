@@ -7,11 +7,13 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
     Floor,
     read_for,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.count_rule import read_rule
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
+    read_rule,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import typed
 
 ID = 'id = "org.example:shop:1.0.0"\n'

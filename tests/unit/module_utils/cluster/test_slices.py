@@ -9,7 +9,8 @@ from __future__ import annotations
 import math
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import blueprints, refusals, slice_plan, slice_table
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import blueprints, slice_plan, slice_table
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members import refusals
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from support.clusters.builders import cluster, gone, member

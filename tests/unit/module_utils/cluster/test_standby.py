@@ -9,8 +9,8 @@ from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import Standby
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import standby
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes.standby import (
     NOTE,
     read_note,

@@ -11,10 +11,10 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.rollback import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.rollback import (
     Former,
     plan_rollback,
 )

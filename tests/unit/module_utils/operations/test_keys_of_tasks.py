@@ -11,7 +11,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import settings
 from simnode.testing import SimCluster
 from support.clusters.fakes import run

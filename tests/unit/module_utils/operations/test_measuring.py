@@ -15,7 +15,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     capacity_info,
     info,

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.slice_plan import (
     Policy,
     SlicePlan,
 )
@@ -23,10 +23,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_checks,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     drain,
     node,
-    plan_checks,
-    quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simnode.testing import SimCluster

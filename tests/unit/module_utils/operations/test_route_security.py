@@ -23,8 +23,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     predictions,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    plan_info,
     public_start,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     settings,

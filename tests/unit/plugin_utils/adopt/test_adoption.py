@@ -11,8 +11,8 @@ import re
 import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import adopting

@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials.trus
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, pkcs7, pkcs12
 from pki import Issued, encryption, private_file
-from simnode.tls import from_files
+from simrc4.tls import from_files
 from support.files.certificates import (
     ADDRESS,
     CLIENT,

@@ -5,7 +5,7 @@
 """``status`` says so if it cannot compare the certificates."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     compared_hosts,
 )

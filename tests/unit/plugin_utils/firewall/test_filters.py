@@ -13,7 +13,7 @@ from dataclasses import asdict, replace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.firewall.admission import (
     Admission,
 )

@@ -9,7 +9,7 @@ from __future__ import annotations
 from datetime import datetime, timezone
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import typed
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.window import window
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import steps_left as module

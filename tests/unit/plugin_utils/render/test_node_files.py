@@ -11,7 +11,7 @@ import tomllib
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (

@@ -11,8 +11,10 @@ from types import SimpleNamespace
 
 import pytest
 import yaml
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
+    read_hosts,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
     peers_of,
@@ -20,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.b
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
     with_lines,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     comparison,
     identities,
 )

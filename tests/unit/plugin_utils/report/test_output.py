@@ -12,7 +12,7 @@ import pytest
 from ansible import constants
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
 )

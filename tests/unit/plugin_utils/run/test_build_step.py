@@ -9,10 +9,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.build_step import (
     build_rest_of_step,

@@ -10,7 +10,9 @@ import re
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
+    read_hosts,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
     with_identity,
 )

@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import (
     finished_first,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     drain,
     node,
 )

@@ -234,9 +234,9 @@ def test_a_leader_that_serves_restarts_only_for_a_slice_below_its_minimum(
     ("wanted", "restarts"), [({}, False), ({CART: 1}, False), ({CART: 2}, True)]
 )
 def test_a_stale_entry_harms_only_a_slice_that_lacks_instances(program, wanted, restarts):
+    from aether.cluster.applications.stale_entries import harmful
     from aether.cluster.look import Layout
     from aether.cluster.model import Instance
-    from aether.cluster.stale_entries import harmful
 
     entries = {node: Instance(CART, node, "ACTIVE") for node in ("n1", "n2")}
     layout = Layout("n1", frozenset(), {}, {CART: entries}, wanted, {})

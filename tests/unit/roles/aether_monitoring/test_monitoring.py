@@ -20,7 +20,7 @@ from importlib.metadata import PackageNotFoundError
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simnode.testing import SimCluster, free_ports
-from simnode.tls import Certificate
+from simrc4.tls import Certificate
 from support.clusters.fakes import run
 from support.clusters.routed import artifact, routed_cluster
 from support.hosts.programs import imported

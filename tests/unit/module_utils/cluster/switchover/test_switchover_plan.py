@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import Standby
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.needs import (
     Handler,
     Manifest,
     Resource,

@@ -19,7 +19,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import liveness
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import service
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import start as operation
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import start as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.startup import check_start
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.startup import placeholders

@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
+    read_hosts,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     plan_checks,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.old_host import wrong_old_host

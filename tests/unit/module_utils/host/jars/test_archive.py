@@ -13,7 +13,9 @@ from contextlib import suppress
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import Floor
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+    Floor,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.archive import (
     UnfitJar,
     verify,

@@ -10,7 +10,10 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs import Resource, Route
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.needs import (
+    Resource,
+    Route,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.archive import (
     UnfitJar,
     opened,

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.crashes import (
     recent_crashes,
 )

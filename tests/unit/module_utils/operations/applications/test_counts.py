@@ -8,7 +8,7 @@ from contextlib import closing
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.extra_instances import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.extra_instances import (
     NOTE,
     Extra,
     as_note,
@@ -17,10 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     blueprint,
     counts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    drain,
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     plan_info,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from support.clusters import routed
 from support.clusters.fakes import run

@@ -11,8 +11,10 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import from_toml
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.count_rule import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+    from_toml,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
     unheld_subscribers,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
@@ -22,7 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     blueprint,
     counts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (

@@ -13,10 +13,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    drain,
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     plan_info,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (

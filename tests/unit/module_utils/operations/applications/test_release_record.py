@@ -9,7 +9,9 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import from_toml
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+    from_toml,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     released,
 )

@@ -10,7 +10,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.shared_routes import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.shared_routes import (
     describe_shared_routes,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of

@@ -7,7 +7,9 @@
 from contextlib import closing
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
 from support.clusters.routed import artifact
 from support.plays.simulated_plays import April
 

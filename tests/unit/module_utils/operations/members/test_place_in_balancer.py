@@ -9,9 +9,9 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     balancer,
     health_checks,
     traffic,

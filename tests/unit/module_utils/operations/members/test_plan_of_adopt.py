@@ -7,7 +7,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
 from simnode.testing import SimCluster
 from support.clusters.fakes import host, run
 

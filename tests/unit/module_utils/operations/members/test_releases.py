@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.steps import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.steps import (
     release_to_start,
 )
 

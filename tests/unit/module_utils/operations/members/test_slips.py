@@ -23,7 +23,9 @@ from contextlib import closing
 from functools import partial
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
 from support.plays.machines import AprilMachines, Rc4Machines, refusal_of
 from support.plays.operators import IDS, Operator
 from support.plays.slips import BY_HOST, DEAD, INTERRUPTIONS, RUNS, SLIPS, Slip, new_address

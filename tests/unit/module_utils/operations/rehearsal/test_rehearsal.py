@@ -15,7 +15,9 @@ from urllib.parse import urlsplit
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.recording import RecordingClient
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations import rehearsal
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal import (
+    run as rehearsal,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal.rows import Row
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.rehearsal import Rehearsal
 from simrc4.disk import LayeredDisk

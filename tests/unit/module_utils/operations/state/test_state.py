@@ -16,7 +16,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, restart_journal, saved, state, stored
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import DEFAULT_THRESHOLDS

@@ -13,11 +13,15 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
+    predictions,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     intents,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4 import predictions
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     state,
     state_info,

@@ -20,6 +20,9 @@ from unittest import mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.rc4_api import (
+    rc4 as rc4_api,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import (
@@ -42,21 +45,22 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order import (
     lost_majority,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4 import copy_reading
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import (
-    rc4 as rc4_api,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import liveness
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
     migrate,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.data import copy_reading
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     arrival,
     drain,
-    plan_info,
-    quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
@@ -69,7 +73,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
-from simnode.testing import free_ports
+from simrc4.free_ports import free_ports
 from support.clusters.routed import artifact, blueprint
 from support.clusters.subscribers import connect, leave_override, unload_unnoticed
 from support.files.slice_jars import slice_jar

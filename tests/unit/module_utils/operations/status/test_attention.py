@@ -10,19 +10,19 @@ import re
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
     FILTER_MISSING,
     FILTER_OUTDATED,
     FILTER_PROBLEMS,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import advice
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.comparison import (  # noqa: E501
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.comparison import (
     merged,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention

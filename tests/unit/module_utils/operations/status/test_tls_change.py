@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     attention,
     tls_change,

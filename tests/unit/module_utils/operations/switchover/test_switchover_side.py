@@ -6,7 +6,9 @@
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.balancers import Balancer
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.balancers import (
+    Balancer,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.switchover.sides import (
     Expected,
 )

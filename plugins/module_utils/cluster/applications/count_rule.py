@@ -1,0 +1,229 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads aether_slice_instances, and computes how many instances it gives each slice."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from difflib import get_close_matches
+
+from ...basics.findings import Finding
+from ...basics.limits import NAME_LENGTH
+from ...basics.names import base, is_artifact
+from ..report import short, some
+from .blueprints import Floor, Slice
+
+VARIABLE = "aether_slice_instances"
+AMOUNT = re.compile(r"([0-9]{1,6})(?:\.0+)? ?(%?)")  # Jinja's round and / give 3.0
+AMOUNTS = "a whole number from 1, or a share of the members from 1% to 100%"
+
+
+@dataclass(frozen=True)
+class Amount:
+    """A number of instances, or a percentage of the members."""
+
+    number: int
+    is_share: bool
+
+    def of(self, members: int) -> int:
+        return math.ceil(self.number * members / 100) if self.is_share else self.number
+
+
+@dataclass(frozen=True)
+class CountRule:
+    """One amount for all slices, or one for each name. It is false if the variable is not set."""
+
+    for_all: Amount | None = None
+    by_name: Mapping[str, Amount] = field(default_factory=dict)
+
+    def __bool__(self) -> bool:
+        return bool(self.for_all or self.by_name)
+
+    def amount_for(self, artifact: str) -> Amount | None:
+        return self.by_name.get(base(artifact), self.for_all)
+
+
+@dataclass(frozen=True)
+class RuledCounts:
+    counts: Mapping[str, int] = field(default_factory=dict)  # without slices that it leaves alone
+    notes: Sequence[str] = ()
+    refusals: Sequence[Finding] = ()
+    warnings: Sequence[str] = ()
+
+
+def read_rule(value: object) -> CountRule:
+    """Read the variable's value. Raises ValueError with what to write instead."""
+    if value is None or value == "":
+        return CountRule()
+    if not isinstance(value, Mapping):
+        advice = f"Use {AMOUNTS}, or a dictionary of these by GROUP:ARTIFACT"
+        return CountRule(for_all=_read_amount(value, advice))
+    by_name = {}
+    for name, amount in value.items():
+        _check_name(str(name))
+        by_name[name] = _read_amount(amount, f"For {name}, use {AMOUNTS}")
+    return CountRule(by_name=by_name)
+
+
+def _check_name(name: str) -> None:
+    if len(f"{name}:1.0.0") > NAME_LENGTH.most:
+        raise ValueError(f"With a version, '{name[:40]}...' {NAME_LENGTH.exceeded}")
+    lower = name.lower()
+    if is_artifact(lower):
+        raise ValueError(f"Name the slice without its version: {base(lower)}")
+    if not is_artifact(f"{lower}:1.0.0"):
+        raise ValueError(f"Write {name} as GROUP:ARTIFACT, such as org.example:cart")
+    if name != lower:
+        raise ValueError(f"Write {name} as {lower}: the names of slices have no capital letters")
+
+
+def _read_amount(value: object, advice: str) -> Amount:
+    match = AMOUNT.fullmatch(str(value).strip())
+    if match is None:
+        raise ValueError(advice)
+    amount = Amount(int(match[1]), is_share=bool(match[2]))
+    if amount.number == 0 or (amount.is_share and amount.number > 100):
+        raise ValueError(advice)
+    return amount
+
+
+def counts_for(
+    rule: CountRule,
+    slices: Sequence[Slice],
+    members: int,
+    floor: Floor,
+    others: Collection[str] = (),
+) -> RuledCounts:
+    """Compute the counts of these slices, which have the numbers of their blueprints.
+
+    ``others``: further slices of the cluster, which the rule may name without a warning.
+    """
+    counts = {}
+    notes = []
+    refusals = []
+    singletons = []
+    for entry in slices:
+        amount = rule.amount_for(entry.artifact)
+        if amount is None:
+            continue
+        name = short(entry.artifact)
+        if rule.for_all and entry.instances == 1:
+            singletons.append(name)
+            continue
+        requested = amount.of(members)
+        count, limit = _nearest_possible(entry, requested, members, floor)
+        if limit and not rule.for_all:
+            sentence = f"{VARIABLE} sets {base(entry.artifact)} to {requested}, but {limit}."
+            refusals.append(Finding("slice_instances", sentence))
+        elif count > members:
+            notes.append(f"{name} does not fit on {members} members: {limit}.")
+        else:
+            counts[entry.artifact] = count
+            if limit:
+                notes.append(f"The count of {name} is {count}, not {requested}: {limit}.")
+    if singletons:
+        notes.append(
+            f"{VARIABLE} leaves {some(singletons)} alone: with one instance in its blueprint, a"
+            " slice may be a singleton. Name it to scale it."
+        )
+    known = {*others, *(entry.artifact for entry in slices)}
+    return RuledCounts(counts, notes, refusals, _unknown_names(rule, known))
+
+
+def _nearest_possible(entry: Slice, requested: int, members: int, floor: Floor) -> tuple[int, str]:
+    """Return the nearest count that Aether takes, and what forbids the requested one."""
+    count = requested
+    limit = ""
+    if count > members:
+        count = members
+        limit = f"each of the {members} members runs one instance at most"
+    if entry.maximum and count > entry.maximum:
+        count = entry.maximum
+        limit = f"maxInstances of its blueprint is {count}"
+    if count < entry.own_minimum:
+        count = entry.own_minimum
+        limit = f"the minimum of its blueprint is {count}"
+    if count < floor.instances:
+        count = floor.instances
+        limit = f"this Aether version needs {count} instances or more"
+    return count, limit
+
+
+def _unknown_names(rule: CountRule, artifacts: Collection[str]) -> list[str]:
+    """Warn of names that no slice has, unless nothing is deployed yet."""
+    known = set(map(base, artifacts))
+    return [
+        f"{VARIABLE} names {name}, and there is no such slice. The nearest is {nearest}."
+        for name in sorted(rule.by_name.keys() - known)
+        for nearest in get_close_matches(name, sorted(known), n=1, cutoff=0)
+    ]
+
+
+def describe_changes(before: Mapping[str, int], after: Mapping[str, int]) -> str:
+    """Name the slices with the same change together, such as "cart, tax 3 -> 5"."""
+    names_by_change: dict[str, list[str]] = {}
+    for artifact, count in sorted(after.items()):
+        names_by_change.setdefault(f"{before[artifact]} -> {count}", []).append(short(artifact))
+    return "; ".join(f"{some(names)} {change}" for change, names in names_by_change.items())
+
+
+def unheld_subscribers(slices: Sequence[Slice], subscribers: Collection[str]) -> list[str]:
+    """Warn where the user's minAvailable lets the autoscaler undo the count of a subscriber."""
+    names = [
+        short(entry.artifact)
+        for entry in slices
+        if entry.artifact in subscribers
+        if entry.minimum < entry.instances and not entry.default_minimum
+    ]
+    if not names:
+        return []
+    return [
+        f"Warning: minAvailable lets Aether's autoscaler unload an instance of {some(names)} when"
+        " the load falls. All messages to that slice are then lost, until a keeper or the playbook"
+        " site repairs it. To prevent that, remove minAvailable from the blueprint."
+    ]
+
+
+def scaled_counts(
+    running: Mapping[str, int], declared: Iterable[Slice], slices: Iterable[Slice]
+) -> dict[str, int]:
+    """Find the counts that new ``slices`` keep, because they were scaled beyond their blueprint.
+
+    ``declared``: the slices as they were deployed, in any version. ``maxInstances`` is the limit.
+    """
+    raised = {
+        base(entry.artifact): running[entry.artifact]
+        for entry in declared
+        if running.get(entry.artifact, 0) > entry.own_instances
+    }
+    kept = {}
+    for entry in slices:
+        count = raised.get(base(entry.artifact), 0)
+        count = min(count, entry.maximum or count)
+        if count > entry.instances:
+            kept[entry.artifact] = count
+    return kept
+
+
+def lowering_warnings(
+    running: Mapping[str, int], slices: Sequence[Slice], ruled: Collection[str]
+) -> list[str]:
+    """Warn if a blueprint lowers counts that the rule does not set. Versions may differ."""
+    by_name = {base(artifact): count for artifact, count in running.items()}
+    before = {entry.artifact: by_name.get(base(entry.artifact), 0) for entry in slices}
+    lowered = {
+        entry.artifact: entry.instances
+        for entry in slices
+        if entry.instances < before[entry.artifact] and entry.artifact not in ruled
+    }
+    if not lowered:
+        return []
+    return [
+        f"Warning: the blueprint lowers instance counts: {describe_changes(before, lowered)}. To"
+        f" keep them, set {VARIABLE}."
+    ]

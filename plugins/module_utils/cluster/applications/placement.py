@@ -1,0 +1,157 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Where are the slices, and is every wanted instance active?
+
+A node runs one instance of a slice at most (docs/product-rc4.md 9).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from ...basics.causes import by_cause, with_views
+from ...basics.findings import Finding, about
+from ...basics.names import base
+from ..look import NO_VIEW, Look
+from ..model import ACTIVE
+from ..report import short, some
+
+FAILED, LOADED = "FAILED", "LOADED"
+LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
+GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
+SETTLING = "Waiting for each slice to reach its number of instances."
+# Seconds for which the next slice waits for the start of an instance. A first one may take 10.
+NEXT_SLICE_AFTER = 15.0
+Numbers = Mapping[str, Sequence[int]]  # see wanted_numbers
+
+
+def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
+    """Sentences about slices without the wanted number of active instances.
+
+    ``artifacts``: the slices to check; by default all, which is unknown without a view.
+    """
+    if artifacts is None and not look.reliable:
+        return ["It is unknown whether the slices are active: %s." % NO_VIEW]
+    names = {a for view in look.reliable for a in view.targets} if artifacts is None else artifacts
+    findings = [finding for name in sorted(names) for finding in unsettled_slice(look, name)]
+    return [cause.sentence for cause in by_cause(findings)]
+
+
+def unsettled_slice(look: Look, artifact: str) -> list[Finding]:
+    """The same as a finding for each group of members that agree."""
+    reports = []
+    for view in look.reliable:
+        instances = view.placed.get(artifact, [])
+        wanted = view.targets.get(artifact, len(instances))
+        others = sorted(f"{i.state} on {i.node}" for i in instances if i.state != ACTIVE)
+        if others or len(instances) != wanted:
+            text = f"has {len(instances) - len(others)} of {wanted} instances active"
+            text += f" ({', '.join(others)})" if others else ""
+            reports.append((text, view.id))
+    texts = with_views(reports, look.reliable_ids)
+    return [about(artifact, "unsettled", f"{text}.") for text in texts]
+
+
+def unsettled_line(look: Look) -> str:
+    """The same in one line, for the progress of a wait. Empty if all slices are active."""
+    artifacts = sorted({artifact for view in look.reliable for artifact in view.targets})
+    names = [short(artifact) for artifact in artifacts if unsettled(look, [artifact])]
+    if len(names) > 1:
+        return "Not as many instances are active as wanted: %s." % some(names)
+    return " ".join(unsettled(look))
+
+
+def given_up(look: Look) -> dict[str, int]:
+    """Slices that do not come to their wanted number of instances -> how many are active.
+
+    The leader starts all missing instances at once, so those on their way must be enough. One that
+    only seems to be on its way, by an old entry, must not hide that (docs/product.md 5).
+    A drain starts an instance before it stops one, so only those on duty can be too many.
+    """
+    seen, found = look.layout, {}
+    for artifact, wanted in seen.targets.items():
+        active, placed = seen.active(artifact), len(seen.hosts[artifact])
+        has_too_many = placed == len(active) and len(seen.on_duty.intersection(active)) > wanted
+        if has_too_many or placed < min(wanted, len(seen.on_duty)):
+            found[artifact] = len(active)
+    return found
+
+
+def left_alone(look: Look, artifacts: Iterable[str]) -> set[str]:
+    """Those of these slices of which the cluster starts no more instances by itself.
+
+    Empty while one of them has no active instance: its callers wait for it (docs/product.md 6).
+    """
+    names = set(artifacts)
+    have_begun = all(look.layout.active(artifact) for artifact in names)
+    return names.intersection(given_up(look)) if have_begun else set()
+
+
+def wanted_numbers(look: Look) -> dict[str, list[int]]:
+    """Artifact -> [wanted instances, minimum]. The API hides the minimum without instances: 0."""
+    seen = look.layout
+    return {a: [n, seen.minimums.get(a, 0)] for a, n in seen.targets.items()}
+
+
+def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
+    """Slices whose wanted number the autoscaler has changed because members changed.
+
+    It takes an instance when a member is away, and adds one for a member that leaves. Then the
+    minimum is the new number, too (docs/product.md 6). ``room``: how many members stay.
+    """
+    found = {}
+    for artifact, (count, least) in wanted_numbers(look).items():
+        former = before.get(artifact, [count])[0]
+        is_capped = len(look.answering) - 1 <= count < former
+        if count == least and former <= room and (is_capped or count > room):
+            found[artifact] = count
+    return found
+
+
+def active_counts(look: Look) -> dict[str, int]:
+    """Return the wanted number of each slice that has an active instance."""
+    layout = look.layout
+    return {a: count for a, count in layout.targets.items() if count and layout.active(a)}
+
+
+def vanished(before: Iterable[str], now: Iterable[str]) -> list[str]:
+    """List the slices of which no version is left."""
+    left = set(map(base, now))
+    return sorted(artifact for artifact in before if base(artifact) not in left)
+
+
+def not_activated(look: Look) -> list[str]:
+    """Members with an instance that is loaded, but not active.
+
+    A restart may be needed (docs/product.md 5).
+    """
+    return sorted({i.node for view in look.reliable for i in view.instances if i.state == LOADED})
+
+
+def replaced(look: Look, gone: str) -> bool:
+    """Whether every slice is active as often as there is room, and none is on ``gone``."""
+    seen = look.layout
+    if not look.reliable or seen.on(gone) or given_up(look):
+        return False
+    return all(len(seen.active(artifact)) == len(seen.hosts[artifact]) for artifact in seen.hosts)
+
+
+def only_on(look: Look, node: str) -> list[str]:
+    """Slices that want several instances, but have their only active one on ``node``."""
+    seen = look.layout
+    several = [artifact for artifact, count in seen.targets.items() if count > 1]
+    return [a for a in several if seen.on_duty.intersection(seen.active(a)) == {node}]
+
+
+def only_host_of(look: Look, node: str) -> list[str]:
+    """Slices whose only active instance runs on ``node``, in the view of any member in sync."""
+    return sorted(
+        {
+            artifact
+            for view in look.views_with_state
+            for artifact, instances in view.placed.items()
+            if {i.node for i in instances if i.state == ACTIVE} == {node}
+        }
+    )

@@ -1,0 +1,446 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plans a change of slices, or refuses it, and compares it with what the members show.
+
+The product answers "applied" also to changes that it cannot make: too many instances, versions that
+it does not run, and slices of other blueprints (docs/product-rc4.md 9). So every change is checked
+here first, and is done only when every reliable member shows it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Literal, NamedTuple
+
+from ...basics.causes import by_cause, with_views
+from ...basics.errors import AetherError
+from ...basics.findings import Finding, about
+from ...basics.names import base
+from ...basics.waiting import Waited
+from ..look import NO_VIEW, Layout, Look
+from ..members.refusals import ASK_STATUS
+from ..model import ACTIVE, View
+from ..report import short, some
+from .blueprints import Blueprint, Document, Slice
+
+# Code of a refusal -> the option that overrides it.
+ALLOWABLE = {
+    "unplaceable": "allow_unplaceable",
+    "swap": "allow_swap",
+    "dropped": "prune",
+    "downtime": "allow_downtime",
+    "starting": "allow_starting",
+    "lost_routes": "allow_lost_routes",
+}
+STAY = "stay"  # allows that slices which a blueprint has dropped run on without it
+
+
+@dataclass(frozen=True)
+class Policy:
+    """What a change of slices may do, and when it is done."""
+
+    allowed: frozenset[str] = frozenset(ALLOWABLE)  # codes of refusals that do not count
+    timeout: float = 60.0
+    stable_for: float = 0.0
+    # The minimum of each slice is enough, if the other instances do not come.
+    accepts_minimum: bool = False
+    # Also store a file that has nothing but slices, so a saved state knows that nothing is missing.
+    keep_file: bool = False
+    ruled: frozenset[str] = frozenset()  # slices whose minimum only the file explains
+    keeps_single: bool = False  # no move may run a slice with one instance twice
+    cli: str = "aether-cli"
+
+
+class Change(NamedTuple):
+    """What becomes of a slice or a blueprint."""
+
+    subject: str
+    what: str
+    is_replaced: bool = False  # ``what`` is then the new version
+
+    def __str__(self) -> str:
+        separator = " -> " if self.is_replaced else ": "
+        return f"{self.subject}{separator}{self.what}"
+
+
+@dataclass(frozen=True)
+class SlicePlan:
+    """A change of slices, and what the members must show in the end."""
+
+    # To replace a blueprint is to delete it, and apply it again.
+    step: Literal["none", "scale", "apply", "replace", "delete"] = "none"
+    policy: Policy = Policy()
+    artifact: str = ""  # the slice to scale
+    new_minimum: int = 0  # for that slice, if it was raised above the count
+    id: str = ""  # the blueprint to apply or delete
+    blueprint: Blueprint | None = None
+    documents: Sequence[Document] = ()  # the blueprints in the cluster
+    differences: Sequence[Change] = ()
+
+    # By artifact. A slice that must go has no instances.
+    before: Mapping[str, Slice] = field(default_factory=dict)
+    slices: Mapping[str, Slice] = field(default_factory=dict)
+    wanted: Mapping[str, int] = field(default_factory=dict)  # active instances that have room
+    left: Sequence[str] = ()  # slices that run on without a blueprint
+    has_calls: bool = False  # whether a slice that starts calls another one
+
+    refusals: Sequence[Finding] = ()
+    remarks: Sequence[str] = ()
+
+    @property
+    def changes(self) -> list[str]:
+        return list(map(str, self.differences))
+
+    @property
+    def applies(self) -> bool:
+        return self.step in ("apply", "replace")
+
+    @property
+    def current(self) -> Document | None:
+        """The blueprint as the cluster has it."""
+        return next((document for document in self.documents if document.id == self.id), None)
+
+    @property
+    def counts(self) -> dict[str, int]:
+        """The requested instances, also those without room."""
+        return {artifact: entry.instances for artifact, entry in self.slices.items()}
+
+    @property
+    def running(self) -> dict[str, int]:
+        """The previous counts of the slices that had any."""
+        return {a: entry.instances for a, entry in self.before.items() if entry.instances}
+
+    @property
+    def gone(self) -> list[str]:
+        return [artifact for artifact, count in self.wanted.items() if not count]
+
+    @property
+    def leaving(self) -> list[str]:
+        """The slices whose instances all unload, also those that start again."""
+        return list(self.wanted) if self.step == "replace" else self.gone
+
+    def with_slice(self, entry: Slice, room: int) -> SlicePlan:
+        """Return the plan with other numbers for one slice."""
+        slices = {**self.slices, entry.artifact: entry}
+        wanted = {**self.wanted, entry.artifact: min(entry.instances, room)}
+        return replace(self, slices=slices, wanted=wanted)
+
+    def is_enough(self, look: Look) -> bool:
+        """Whether the change may end, although instances may be missing."""
+        return self.policy.accepts_minimum and has_minimum(look, self)
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """What has come of a plan."""
+
+    plan: SlicePlan  # with the counts that the cluster ends with
+    failure: AetherError | None = None  # the change was sent, and has not come about
+    waited: Waited = field(default_factory=Waited)
+    missing: Mapping[str, int] = field(default_factory=dict)  # instances above the minimums
+    enough_for: float = 0.0  # seconds for which each slice has had its minimum
+    remarks: Sequence[str] = ()
+
+
+def as_shown(seen: Layout, artifact: str) -> Slice:
+    """The wanted number and the minimum. The runbook's API shows only the instances."""
+    number = seen.targets.get(artifact, 0)
+    if artifact not in seen.targets and not seen.states:
+        number = sum(instance.artifact == artifact for instance in seen.instances)
+    return Slice(artifact, number, seen.minimums.get(artifact, 0))
+
+
+def plan_scale(
+    seen: Layout,
+    artifact: str,
+    instances: int,
+    allowed: Collection[str] = (),
+    own_minimum: int = 0,
+    away: Sequence[str] = (),
+) -> SlicePlan:
+    """Plan to scale one slice.
+
+    ``own_minimum``: replaces a minimum that was raised. ``away``: of ``members_away``.
+    """
+    versions = sorted(a for a in {*seen.targets, *seen.hosts} if base(a) == base(artifact))
+    if artifact not in versions and seen.states:
+        others = ", ".join(versions) or "nor is another version"
+        sentence = (
+            f"{artifact} is not deployed ({others}). Scale what is, or apply a blueprint with this"
+            " slice."
+        )
+        unknown = Finding("unknown_version" if versions else "unknown_slice", sentence)
+        return SlicePlan(artifact=artifact, refusals=(unknown,))
+    replaced = [] if artifact in versions else versions  # by the runbook's API
+    findings = [_swap(artifact, ", ".join(replaced))] if replaced else []
+    now = as_shown(seen, artifact)
+    minimum = own_minimum or now.minimum
+    if instances < minimum:
+        sentence = (
+            f"{artifact} cannot have {instances} instances: the minimum of its blueprint is"
+            f" {minimum}. First apply the blueprint, with a lower minAvailable."
+        )
+        findings.append(Finding("below_minimum", sentence))
+    plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed, away)
+    if now.instances == instances:
+        return replace(plan, artifact=artifact)
+    what = f"{now.instances} -> {instances}"
+    if minimum < now.minimum:
+        what += f", and its minimum {now.minimum} -> {minimum}"
+        plan = replace(plan, new_minimum=minimum)
+    return replace(plan, step="scale", artifact=artifact, differences=[Change(artifact, what)])
+
+
+def plan_apply(
+    seen: Layout,
+    documents: Sequence[Document],
+    blueprint: Blueprint,
+    allowed: Collection[str] = (),
+    away: Sequence[str] = (),
+) -> SlicePlan:
+    """Plan to apply a whole blueprint. Slices that it does not have must go."""
+    own = next((d for d in documents if d.id == blueprint.id), Document(blueprint.id, {}))
+    findings = list(_owned_by_others(blueprint, documents))
+    unmatched = {base(artifact): artifact for artifact in own.slices}
+    differences = []
+    removed = []
+    for entry in blueprint.slices:
+        previous = unmatched.pop(base(entry.artifact), entry.artifact)
+        if previous != entry.artifact:
+            findings.append(_swap(entry.artifact, previous))
+            removed.append(previous)
+            version = entry.artifact.rpartition(":")[2]
+            differences.append(Change(previous, version, is_replaced=True))
+        elif difference := _difference(seen, own, entry):
+            differences.append(Change(entry.artifact, difference))
+    dropped = sorted(unmatched.values())
+    differences += [Change(artifact, "removed") for artifact in dropped]
+    must_delete = dropped and STAY not in allowed  # only a deleted blueprint loses slices
+    step: Literal["none", "apply", "replace"] = "apply" if differences else "none"
+    if must_delete:
+        removed += dropped
+        findings.append(_dropping(own, dropped, allowed))
+        step = "replace"
+    return replace(
+        _placed(seen, blueprint.slices, removed, findings, allowed, away),
+        step=step,
+        id=blueprint.id,
+        blueprint=blueprint,
+        differences=differences,
+        left=() if must_delete else tuple(dropped),
+    )
+
+
+def plan_delete(seen: Layout, documents: Sequence[Document], identity: str) -> SlicePlan:
+    """Plan to delete a blueprint with its slices."""
+    own = next((d for d in documents if d.id == identity), None)
+    if own is None:
+        return SlicePlan(id=identity)
+    others = [d for d in documents if d != own]
+    removed = sorted(set(own.slices).difference(*(d.slices for d in others)))
+    findings = [
+        about(artifact, "bound", f"of this blueprint is needed by {d.id}. Delete that first.")
+        for d in others
+        for artifact in sorted(d.dependencies & set(own.slices))
+    ]
+    differences = [Change(identity, f"removed, with {', '.join(removed) or 'no slices'}")]
+    plan = _placed(seen, (), removed, findings)
+    return replace(plan, step="delete", id=identity, differences=differences)
+
+
+def _placed(
+    seen: Layout,
+    staying: Sequence[Slice],
+    removed: Sequence[str] = (),
+    findings: Sequence[Finding] = (),
+    allowed: Collection[str] = (),
+    away: Sequence[str] = (),
+) -> SlicePlan:
+    """Begin a plan with its counts and refusals. A node on duty has room for one instance."""
+    room = len(seen.on_duty)
+    slices = [*(Slice(artifact, 0, 0) for artifact in removed), *staying]
+    crowded = [_unplaceable(seen, entry, away) for entry in staying if entry.instances > room]
+    return SlicePlan(
+        before={entry.artifact: as_shown(seen, entry.artifact) for entry in slices},
+        slices={entry.artifact: entry for entry in slices},
+        wanted={entry.artifact: min(entry.instances, room) for entry in slices},
+        refusals=tuple(_with_option(f) for f in (*findings, *crowded) if f.code not in allowed),
+        remarks=tuple(cause.sentence for cause in by_cause(crowded) if cause.code in allowed),
+    )
+
+
+def _difference(seen: Layout, own: Document, entry: Slice) -> str:
+    """Say how a slice differs that keeps its version. Empty if it does not."""
+    now = as_shown(seen, entry.artifact)
+    if now.instances != entry.instances:
+        return f"{now.instances} -> {entry.instances}"
+    if entry.artifact in own.rolled_back.values():
+        return "stays after the cluster's rollback"
+    # A slice that the product has given up starts only with its blueprint, applied again.
+    is_given_up = not seen.hosts[entry.artifact]
+    in_text = entry.own_instances if entry.is_scaled else entry.instances
+    if now != entry or own.slices.get(entry.artifact) != in_text or is_given_up:
+        return f"{entry.instances}, with the minimum {entry.minimum} of the blueprint"
+    return ""
+
+
+def _with_option(finding: Finding) -> Finding:
+    option = ALLOWABLE.get(finding.code)
+    return replace(finding, option=f"{option}: true") if option else finding
+
+
+def _swap(artifact: str, previous: str) -> Finding:
+    problem = f"would replace all instances of {previous} at once, not one after the other."
+    return about(artifact, "swap", problem)
+
+
+def _owned_by_others(blueprint: Blueprint, documents: Sequence[Document]) -> Iterator[Finding]:
+    owners = {base(a): d.id for d in documents if d.id != blueprint.id for a in d.slices}
+    for entry in blueprint.slices:
+        if owner := owners.get(base(entry.artifact)):
+            problem = f"belongs to the blueprint {owner} already. Remove it from one of the two."
+            yield about(entry.artifact, "owned", problem)
+
+
+def _dropping(own: Document, dropped: Sequence[str], allowed: Collection[str]) -> Finding:
+    """Ask for the consent to drop slices, and after that for the downtime that it costs."""
+    names = ", ".join(dropped)
+    if "dropped" not in allowed:
+        return Finding(
+            "dropped",
+            f"{names} is not in the new version of {own.id}, and would run on without a blueprint.",
+        )
+    return Finding(
+        "downtime",
+        f"To remove {names}, the blueprint {own.id} is deleted and applied again. All its slices"
+        f" ({', '.join(sorted(own.slices))}) are down for about 5 s and the time of their start.",
+    )
+
+
+def members_away(look: Look) -> list[str]:
+    """Say for each member that can take no instance why that is so."""
+    in_lists = frozenset[str]().union(*(look.peer_lists[view.id] for view in look.reliable))
+    reasons = []
+    for member in sorted(in_lists.difference(look.retired, look.layout.on_duty)):
+        view = look.view(member)
+        if member in look.absent:
+            reasons.append(f"{member} is not in the inventory")
+        elif view and view.answers:
+            reasons.append(f"{member} is not on duty")
+        else:
+            reasons.append(f"{member} does not answer")
+    return reasons
+
+
+def _unplaceable(seen: Layout, entry: Slice, away: Sequence[str]) -> Finding:
+    """New nodes are only advised for the instances that all members together cannot run."""
+    room = len(seen.on_duty)
+    lack = f"needs a node on duty for each of {entry.instances} instances"
+    sentences = [f"{lack}, and there are {room}."]
+    if away:
+        sentences.append(f"{', and '.join(away)}. {ASK_STATUS}")
+    if (too_many := entry.instances - room - len(away)) > 0:
+        sentences.append(f"You need to increase slice capacity by {too_many} (playbook add_node).")
+    return about(entry.artifact, "unplaceable", " ".join(sentences))
+
+
+def lacking(look: Look, plan: SlicePlan) -> list[str]:
+    """What the members do not show yet, in words. Empty when the plan is done.
+
+    Each must show exactly the wanted instances, all active, with the wanted number and minimum. An
+    instance on a member that does not answer does not count, whatever the others still show
+    (docs/product-rc4.md 3).
+    """
+    reports = []
+    silent = {view.id for view in look.views if not view.answers}
+    for view in look.reliable:
+        for artifact, count in sorted(plan.wanted.items()):
+            here, text = view.placed.get(artifact, []), ""
+            bad = {i.node: "does not answer" for i in here if i.node in silent}
+            bad.update(
+                {i.node: "is %s %s" % (i.state, i.reason) for i in here if i.state != ACTIVE}
+            )
+            # The runbook does not limit a node to one instance.
+            most = count if view.has_lifecycle else plan.counts.get(artifact, count)
+            if bad or not count <= len(here) <= most:
+                why = ", ".join("%s %s" % (node, what.strip()) for node, what in bad.items())
+                counts = len(here) - len(bad), count
+                text = "%s has %d of %d active" % (artifact, *counts)
+                text = text if count else "%s is not removed yet" % artifact
+                text += why and " (%s)" % why
+            elif not shows(view, artifact, plan):
+                text = "%s does not have its new number and minimum yet" % artifact
+            if text:
+                reports.append((text, view.id))
+    found = with_views(reports, look.reliable_ids)
+    return found if look.reliable else [NO_VIEW]
+
+
+def shows(view: View, artifact: str, plan: SlicePlan) -> bool:
+    """Whether a member shows the planned number and minimum. The runbook's API has neither."""
+    wanted, least = plan.slices.get(artifact), view.minimums.get(artifact, 0)
+    if wanted is None or not view.has_lifecycle:
+        return True
+    return wanted.instances == view.targets.get(artifact, 0) and (wanted.minimum or least) == least
+
+
+def running_on(look: Look, artifact: str) -> list[str]:
+    """The members that have loaded a slice by their own word, and that a member shows as active."""
+    entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
+    active = {entry.node for entry in entries if entry.state == ACTIVE}
+    if not look.witness.has_lifecycle:  # a member comes once for each of its instances
+        nodes = [e.node for e in look.witness.placed.get(artifact, ()) if e.state == ACTIVE]
+        silent = {view.id for view in look.views if not view.answers}
+        return sorted(node for node in nodes if node not in silent)
+    loaded = [v.id for v in look.answering if v.loaded is None or artifact in v.loaded]
+    return sorted(active.intersection(loaded))
+
+
+def minimums(plan: SlicePlan) -> dict[str, int]:
+    """Artifact -> the instances that a slice needs at least, for those that stay."""
+    stay = {artifact: count for artifact, count in plan.wanted.items() if count}
+    return {a: min(count, plan.slices[a].own_minimum or count) for a, count in stay.items()}
+
+
+def has_minimum(look: Look, plan: SlicePlan) -> bool:
+    """Whether the cluster has taken the change, and the members run the minimum of each slice."""
+    least = minimums(plan)
+    return bool(look.reliable and least) and all(
+        shows(look.witness, artifact, plan) and len(running_on(look, artifact)) >= count
+        for artifact, count in least.items()
+    )
+
+
+def has_shown_minimum(look: Look, artifacts: Iterable[str], held: Mapping[str, int]) -> bool:
+    """The same without a change, by the cluster's numbers. ``held``: see ``held_slices``."""
+    slices = [replace(as_shown(look.layout, a), default_minimum=held.get(a, 0)) for a in artifacts]
+    plan = _placed(look.layout, slices)
+    return not plan.gone and has_minimum(look, plan)
+
+
+def too_few(look: Look, plan: SlicePlan) -> dict[str, int]:
+    """Slices of which the members run fewer instances than wanted -> how many they lack."""
+    counts = {a: count - len(running_on(look, a)) for a, count in sorted(plan.wanted.items())}
+    return {artifact: count for artifact, count in counts.items() if count > 0}
+
+
+def progress(look: Look, plan: SlicePlan) -> str:
+    """One short line for all slices. Empty for a plan without any."""
+    if not look.reliable:
+        return NO_VIEW
+    wanted, late = sum(plan.wanted.values()), too_few(look, plan)
+    if not (late or look.witness.has_lifecycle):  # there may be more than one for each node
+        wanted = sum(min(count, len(running_on(look, a))) for a, count in plan.counts.items())
+    shown = {(entry.artifact, entry.node) for view in look.reliable for entry in view.instances}
+    leaving = sum(artifact in plan.gone for artifact, _node in shown)
+    sentences = []
+    if wanted:
+        sentences.append(f"{wanted - sum(late.values())} of {wanted} instances run.")
+    if late:
+        sentences.append(f"Waiting for {some([short(artifact) for artifact in late])} to start.")
+    if leaving:
+        sentences.append(f"Waiting for old instances to stop: {leaving} left.")
+    return " ".join(sentences)

@@ -1,0 +1,97 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which running blueprint does a new one replace, and which slices run in another version?
+
+A new version of a blueprint usually has a new id, such as org.example:shop:1.1.0. But to the
+product each id is another blueprint, and it never gives the slices of one to another
+(docs/product.md 6). So the new version gets the id that runs.
+
+1.0.0-rc4 would take a new id, but each new leader schedules the slices of all listed blueprints,
+also of old versions. So the id stays there, too, although the product's own rollback needs two.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from ...basics.names import base, version_of
+from .blueprint_text import renamed_in
+from .blueprints import Blueprint, Document, from_toml
+
+
+def running_version(
+    blueprint: Blueprint, documents: Sequence[Document], running: Collection[str]
+) -> Document | None:
+    """The version of the same application that runs now. ``running``: slices that are wanted."""
+    names = {base(s.artifact) for s in blueprint.slices}
+    versions = [
+        d for d in documents if base(d.id) == base(blueprint.id) and set(d.slices) & set(running)
+    ]
+    return max(
+        versions,
+        key=lambda d: (d.id == blueprint.id, len(names & set(map(base, d.slices)))),
+        default=None,
+    )
+
+
+def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[str, str]:
+    """Blueprints whose slices another version of their id has taken over -> that one.
+
+    For a release that does that (docs/product-rc4.md 9). ``running``: slices with instances.
+    """
+
+    def rank(document: Document) -> tuple[bool, Any]:
+        return set(document.slices) <= set(running), version_of(document.id)
+
+    def has_taken(new: Document, old: Document) -> bool:
+        shared = set(map(base, new.slices)) & set(map(base, old.slices))
+        runs_on = {base(artifact) for artifact in old.slices if artifact in running} - shared
+        return base(new.id) == base(old.id) and bool(shared) and not runs_on
+
+    ranked = sorted(documents, key=rank)
+    return {
+        old.id: new.id
+        for number, old in enumerate(ranked, 1)
+        for new in ranked[number:]
+        if has_taken(new, old)
+    }
+
+
+def other_versions(documents: Sequence[Document], running: Iterable[str]) -> dict[str, str]:
+    """Slices that run in place of another version in a blueprint -> that version."""
+    named = {artifact for document in documents for artifact in document.slices}
+    return {
+        other: wanted
+        for other in set(running) - named
+        for wanted in named
+        if base(other) == base(wanted)
+    }
+
+
+def as_running(documents: Sequence[Document], wanted: Collection[str]) -> list[Document]:
+    """With the versions that the cluster wants: its rollback of a slice changes no blueprint."""
+    named = {artifact for d in documents for artifact in (*d.slices, *d.dependencies)}
+    instead = {base(artifact): artifact for artifact in wanted if artifact not in named}
+    found = []
+    for document in documents:
+        back = {a: instead[base(a)] for a in document.slices if base(a) in instead}
+        slices = {back.get(a, a): count for a, count in document.slices.items()}
+        found.append(replace(document, slices=slices, rolled_back=back))
+    return found
+
+
+def with_id(blueprint: Blueprint, identity: str) -> Blueprint:
+    """The same blueprint under another id, with the rest of its text as it is.
+
+    Raises ValueError if its text has the id in an unusual form.
+    """
+    if identity == blueprint.id:
+        return blueprint
+    found = from_toml(renamed_in(blueprint.text, "id", {blueprint.id: identity}))[0]
+    if found is None or found.id != identity:
+        raise ValueError('Write the id of the blueprint as id = "%s".' % blueprint.id)
+    return found

@@ -1,0 +1,53 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Who has a seat (docs/product-rc4.md 4)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...basics.findings import Finding
+from ..look import Look
+from ..model import DRAINING, Processes
+from .ids import name_of
+from .refusals import found
+from .step_refusals import refusal
+
+
+class Seats:
+    """``ids``: member -> the id that it answers with. ``seated``: those of them that are healthy
+    voters. ``vacant``: the other voters. ``dead``: those of them that the leader does not hear.
+    ``wanted``: the number of seats that the cluster is to have, 0 if unknown.
+    """
+
+    def __init__(self, look: Look):
+        self.look = look
+        leader = look.view(look.leader or "")
+        self.leaders = (leader and leader.processes) or Processes("")
+        self.voters = self.leaders.voters
+        self.ids = {view.id: view.processes.own for view in look.answering if view.processes}
+        self.seated = {
+            name: node_id
+            for name, node_id in self.ids.items()
+            if node_id in self.voters and node_id in self.leaders.live
+            if look.members[name].healthy and look.members[name].state != DRAINING
+        }
+        self.vacant = sorted(set(self.voters) - set(self.seated.values()))
+        self.dead = sorted(set(self.voters) - set(self.leaders.live))
+        self.wanted = self.leaders.wanted
+
+    def name(self, node_id: str) -> str:
+        return name_of(node_id, self.look.ids)
+
+    def still_running(self, name: str) -> list[Finding]:
+        """A voter that runs may be healthy again in a moment, and one that is heard is not dead."""
+        if self.ids.get(name) in self.voters:
+            return [refusal("in_between", name, self.look.members[name].trouble or "it ends")]
+        heard = {self.name(voter) for voter in self.voters if voter not in self.dead}
+        return found(still_alive=[name] if name in heard else ())
+
+    def ids_in_views(self) -> Iterator[str]:
+        for known in filter(None, (view.processes for view in self.look.answering)):
+            yield from (*known.known, *known.voters)

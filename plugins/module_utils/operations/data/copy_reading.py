@@ -1,0 +1,341 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the copies of entities, streams and durable topics, and watches them over time.
+
+No request shows that a copy is damaged. It follows its owner at first, and then stops for good.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+from weakref import WeakKeyDictionary, proxy
+
+from ...api.client import Client, Endpoint, EndpointTrouble
+from ...api.reading import COUNT, FLAG, LARGEST, MOST_NODES, WHOLE, Fields, Form, below, read
+from ...basics.waiting import Polled
+from ...cluster.data.copies import (
+    AT_RISK,
+    BEHIND,
+    DAMAGED,
+    GOOD,
+    NEW,
+    Copies,
+    Copy,
+    Partition,
+    names_of_streams,
+)
+from ...cluster.look import NO_VIEW, Look
+from ...cluster.members.seats import Seats
+from ..session import Session
+from .copy_proofs import CopyProofs
+
+STREAMS = "/api/v1/streams"
+DECLARED = "/api/v1/streams/hydration"
+OWNERS = "/api/v1/ownership/stream"
+SYSTEM = "system:"
+ON_EVERY_MEMBER = "system:cluster-events:1.0.0"
+OFFSET = Form("an offset", int, lambda value: -1 <= value <= LARGEST)
+MOST_PARTITIONS = 20_000
+USUAL_COPIES = 3
+REQUESTS_AT_ONCE = 16
+# Seconds in which a replica confirms what was under way, and an idle owner starts to serve.
+REREAD_PAUSES = (0.2, 0.4, 0.8)
+NOT_TAKEN_OVER = "has not taken it over"
+
+# Within 25 s, a replica compares itself with its owner. Then a good one confirms its offset, also
+# to a new owner, and a damaged one stops.
+PROBATION = 30.0
+STALLED = 35.0
+YOUNG_MEMBER = 60  # seconds of uptime in which it gets its seat and its copies, and is on probation
+DECISION_TIMEOUT = STALLED + 10.0
+
+Place = tuple[str, int]  # a stream, and the number of a partition
+
+
+class Replicas(NamedTuple):
+    """What one member shows of a partition. ``offsets``: node id -> its last confirmed record."""
+
+    is_served: bool
+    obstacle: str
+    records: int
+    offsets: dict[str, int]
+
+
+def read_names(session: Session, look: Look) -> list[str] | None:
+    """Return the keyspaces, streams and topics, with one request. None without an answer."""
+    try:
+        return names_of_streams(_ask_reliable(session, look, _read_declared))
+    except EndpointTrouble:
+        return None
+
+
+def read_copies(session: Session, look: Look) -> Copies:
+    """Ask the owner of each partition. A cluster without such data gets one request."""
+    try:
+        declared = _ask_reliable(session, look, _read_declared)
+        owners = _ask_reliable(session, look, _read_owners) if declared else {}
+    except EndpointTrouble as error:
+        return Copies(unread=error.trouble.text)
+    places = [(stream, n) for stream, count in sorted(declared.items()) for n in range(count)]
+    reader = _PartitionReader(session, Seats(look), owners)
+    if places and not reader.live:
+        return Copies(unread="the members have no leader.")
+    return Copies(reader.read_all(places), frozenset(reader.live.values()))
+
+
+def _ask_reliable(session: Session, look: Look, question: Callable[..., dict]) -> dict:
+    """Return the first answer of a reliable member. Raises EndpointTrouble."""
+    trouble = EndpointTrouble("error", f"{NO_VIEW}.")
+    for member in look.reliable_ids:
+        try:
+            return dict(session.ask(member, question))
+        except EndpointTrouble as error:
+            trouble = error
+    raise trouble
+
+
+def _read_declared(client: Client, endpoint: Endpoint) -> dict[str, int]:
+    """Return stream -> its number of partitions."""
+    answer = read(client, endpoint, DECLARED)
+    declared = {
+        entry.text("stream"): entry.need("partitionsDeclared", COUNT)
+        for entry in answer.objects("streams", MOST_PARTITIONS)
+        if not entry.text("stream").startswith(SYSTEM)
+    }
+    if sum(declared.values()) > MOST_PARTITIONS:
+        raise answer.unfit(f"a list of at most {MOST_PARTITIONS} partitions", "streams")
+    return declared
+
+
+def _read_owners(client: Client, endpoint: Endpoint) -> dict[str, str]:
+    """Return STREAM:PARTITION -> the node id of its owner."""
+    entries = read(client, endpoint, OWNERS).objects("entries", MOST_PARTITIONS)
+    return {entry.text("identity"): entry.node("owner") for entry in entries}
+
+
+def _read_replicas(client: Client, endpoint: Endpoint, place: Place) -> Replicas:
+    """Return a member's view of a partition. The request also makes an idle new owner serve."""
+    stream, number = place
+    answer = read(client, endpoint, f"{below(STREAMS, stream)}/{number}/replicas-local")
+    rows: list[Fields] = answer.objects("replicas", MOST_NODES)
+    return Replicas(
+        bool(answer.get("servedByOwner", FLAG)),
+        answer.sentence("ownerActivationBlock"),
+        answer.need("ownerHeadOffset", WHOLE),
+        {row.node("nodeId"): row.need("confirmedOffset", OFFSET) for row in rows},
+    )
+
+
+class _PartitionReader:
+    """Reads the partitions of one poll. ``live``: node id -> member, for the voters that run."""
+
+    def __init__(self, session: Session, seats: Seats, owners: dict[str, str]):
+        self.session = session
+        self.seats = seats
+        self.owners = owners
+        self.live = {i: seats.name(i) for i in seats.voters if i not in seats.dead}
+        self.silent: dict[str, EndpointTrouble] = {}
+
+    def read_all(self, places: Sequence[Place]) -> tuple[Partition, ...]:
+        """Read each partition. A copy is good if it soon has all that the first answer shows."""
+        partitions = self._in_parallel(self._read, places)
+        for pause in REREAD_PAUSES:
+            if any(map(_may_settle, partitions)):
+                time.sleep(pause)
+                partitions = self._in_parallel(self._read_again, partitions)
+        return tuple(self._in_parallel(self._with_progress, partitions))
+
+    def _in_parallel(self, question: Callable[..., Partition], items: Sequence) -> list[Partition]:
+        partitions = []
+        for start in range(0, len(items), REQUESTS_AT_ONCE):
+            batch = items[start : start + REQUESTS_AT_ONCE]
+            partitions += self.session.client.ask_all(question, batch)
+        return partitions
+
+    def _ask(self, node_id: str, place: Place) -> Replicas:
+        """Ask the process with this id, unless it hung in this poll. Raises EndpointTrouble."""
+        member = self.live[node_id]
+        if self.seats.ids.get(member) != node_id:
+            raise EndpointTrouble("down", "It is not among the members that answer.")
+        if member in self.silent:
+            raise self.silent[member]
+        try:
+            replicas: Replicas = self.session.ask(member, _read_replicas, place)
+        except EndpointTrouble as error:
+            if error.trouble.kind in ("hanging", "down"):
+                self.silent[member] = error
+            raise
+        return replicas
+
+    def _read(self, place: Place, records: int | None = None) -> Partition:
+        """Read one partition. ``records``: how many a good copy has, by default all."""
+        stream, number = place
+        owner_id = self.owners.get(f"{stream}:{number}")
+        if owner_id is None:
+            return Partition(stream, number, trouble="it has no owner yet")
+        owner = self.seats.name(owner_id)
+        partition = Partition(stream, number, owner)
+        if owner_id not in self.live:
+            return replace(partition, trouble=f"its owner {owner_id} has ended")
+        try:
+            shown = self._ask(owner_id, place)
+            wanted = self._wanted_copies(owner_id, shown)
+        except EndpointTrouble as error:
+            reason = error.trouble.text.rstrip(".")
+            return replace(partition, trouble=f"its owner {owner} does not show it ({reason})")
+        if not shown.is_served:
+            reason = f" ({shown.obstacle})" if shown.obstacle else ""
+            return replace(partition, trouble=f"its owner {owner} {NOT_TAKEN_OVER}{reason}")
+        records = shown.records if records is None else records
+        offsets = {**shown.offsets, owner_id: max(records, shown.records) - 1}
+        copies = tuple(
+            self._copy(i, offsets[i], records) for i in sorted(offsets) if i in self.live
+        )
+        return replace(partition, copies=copies, wanted=wanted, records=records)
+
+    def _copy(self, node_id: str, offset: int, records: int) -> Copy:
+        member = self.live[node_id]
+        if self.seats.seated.get(member) != node_id:
+            return Copy(member, node_id, AT_RISK, offset)
+        return Copy(member, node_id, GOOD if offset >= records - 1 else BEHIND, offset)
+
+    def _read_again(self, partition: Partition) -> Partition:
+        if not _may_settle(partition):
+            return partition
+        records = None if partition.trouble else partition.records
+        return self._read((partition.stream, partition.number), records)
+
+    def _wanted_copies(self, owner_id: str, shown: Replicas) -> int:
+        """Return the replication factor, which no request shows. Raises EndpointTrouble.
+
+        An owner lists that many replicas, or all members that it knows if they are fewer. So a
+        short list is complete only if the owner knows more members.
+        """
+        listed = len(shown.offsets)
+        usual = min(USUAL_COPIES, len(self.seats.voters))
+        if listed >= usual:
+            return min(listed, len(self.seats.voters))
+        known = self._ask(owner_id, (ON_EVERY_MEMBER, 0)).offsets
+        return listed if 0 < listed < len(self.live.keys() & known) else usual
+
+    def _with_progress(self, partition: Partition) -> Partition:
+        """Ask the replicas that are behind. The owner learns of a rebuild only at its end."""
+        place = (partition.stream, partition.number)
+        copies = [
+            self._with_own_offset(copy, place) if copy.state == BEHIND else copy
+            for copy in partition.copies
+        ]
+        return replace(partition, copies=tuple(copies))
+
+    def _with_own_offset(self, copy: Copy, place: Place) -> Copy:
+        try:
+            return replace(copy, offset=self._ask(copy.node_id, place).records - 1)
+        except EndpointTrouble:
+            return copy
+
+
+def _may_settle(partition: Partition) -> bool:
+    """Tell whether the partition may look whole a moment later."""
+    is_behind = any(copy.state == BEHIND for copy in partition.copies)
+    return is_behind or partition.trouble.endswith(NOT_TAKEN_OVER)
+
+
+@dataclass(frozen=True)
+class _Seen:
+    """A copy at the last poll. ``since``: when it became good, or last advanced while behind.
+
+    ``records``: those of its partition when the watch first saw that.
+    """
+
+    copy: Copy
+    owner: str
+    since: float
+    records: int
+
+
+class CopyHistory:
+    """Remembers earlier polls, to tell new and damaged copies from the others."""
+
+    def __init__(self) -> None:
+        self._seen: dict[Place, dict[str, _Seen]] = {}
+
+    def judged(self, copies: Copies, uptimes: dict[str, int], now: float) -> Copies:
+        """Note a poll, and return it with the states that only time shows."""
+        partitions = [p if p.trouble else self._judged(p, uptimes, now) for p in copies.partitions]
+        return replace(copies, partitions=tuple(partitions))
+
+    def _judged(self, partition: Partition, uptimes: dict[str, int], now: float) -> Partition:
+        place = (partition.stream, partition.number)
+        earlier = self._seen.get(place, {})
+        records = min((seen.records for seen in earlier.values()), default=partition.records)
+        self._seen[place] = {}
+        copies = []
+        for copy in partition.copies:
+            if earlier or copy.state != GOOD:
+                since = _since(copy, partition.owner, earlier.get(copy.node_id), now)
+            else:  # only the age of its member tells how old it is
+                uptime = uptimes.get(copy.member, YOUNG_MEMBER)
+                since = min(now, now + YOUNG_MEMBER - uptime - PROBATION)
+            self._seen[place][copy.node_id] = _Seen(copy, partition.owner, since, records)
+            is_written = partition.records > records and copy.member != partition.owner
+            copies.append(replace(copy, state=_state(copy, now - since, is_written)))
+        return replace(partition, copies=tuple(copies))
+
+
+def _since(copy: Copy, owner: str, before: _Seen | None, now: float) -> float:
+    """Return since when a copy is good, or behind without progress."""
+    if before is None or before.copy.state != copy.state:
+        return now
+    is_unchanged = (before.copy.offset, before.owner) == (copy.offset, owner)
+    return before.since if copy.state == GOOD or is_unchanged else now
+
+
+def _state(copy: Copy, seconds: float, is_written: bool) -> str:
+    """Return a copy's state. Only writes damage a copy, and only they would show the damage."""
+    if copy.state == BEHIND:
+        return DAMAGED if seconds >= STALLED else BEHIND
+    is_on_probation = is_written and seconds < PROBATION and not copy.is_proven
+    return NEW if copy.state == GOOD and is_on_probation else copy.state
+
+
+class CopyWatch:
+    """Polls the copies. Keep one from before a stop to after the start: it knows the new ones."""
+
+    def __init__(self, session: Session):
+        self._session = session
+        self._proofs = CopyProofs(session)
+        self._history = CopyHistory()
+
+    def poll(self, look: Look) -> Copies:
+        """Read the copies, and judge them together with the earlier polls."""
+        uptimes = {view.id: int(view.uptime or 0) for view in look.answering}
+        copies = self._proofs.judged(read_copies(self._session, look))
+        return self._history.judged(copies, uptimes, time.monotonic())
+
+
+_watches: WeakKeyDictionary[Session, CopyWatch] = WeakKeyDictionary()
+
+
+def watch_of(session: Session) -> CopyWatch:
+    """Return the one watch of a session."""
+    return _watches.setdefault(session, CopyWatch(proxy(session)))
+
+
+def decided_copies(session: Session, look: Look) -> Copies:
+    """Poll until each copy is good or damaged, but no longer than that takes to tell."""
+    watch = watch_of(session)
+    polls = [watch.poll(look)]
+
+    def poll() -> Polled:
+        polls.append(watch.poll(session.observe()))
+        sentences = [finding.problem for finding in polls[-1].findings()]
+        return not polls[-1].is_undecided, " ".join(sentences[:1])
+
+    if polls[0].is_undecided:
+        session.wait(poll, DECISION_TIMEOUT, purpose="Waiting to see whether a copy is damaged.")
+    return polls[-1]

@@ -1,0 +1,56 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds what a full restart or a switchover changes for the clients of a cluster of 1.0.0-rc4."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ....cluster.look import Look
+from ....cluster.members.client_changes import balancer_lines, key_lines, routes_needing_a_key
+from ....cluster.members.host import Host
+from ....cluster.members.plan import Plan
+from ...session import Session
+from ...via_leader import ask
+from ..step.start import is_api_open
+
+NEW_SECRET = (
+    "The cluster gets a new secret, and with it a new CA and ADMIN key. Afterwards, renew them for"
+    " your clients with the playbooks authority and monitoring, and remove"
+    " aether_previous_cluster_secret."
+)
+
+
+def open_routes(session: Session, look: Look) -> list[str] | None:
+    """List the routes that API keys would close. None unless the cluster runs without keys."""
+    if not (session.generation.node.GUARDED_PATH and look.leader):
+        return None
+    if not is_api_open(session, look.leader):
+        return None
+    return routes_needing_a_key(ask(session, session.dialect.served_routes))
+
+
+def changes_for_clients(
+    session: Session, look: Look, order: Plan, hosts: Sequence[Host]
+) -> list[str]:
+    """Return lines for a plan that forms the cluster anew."""
+    starting = {step.node for step in order.steps if order.anew}
+    members = [host for host in hosts if host.id in starting and host.wanted.ports]
+    previous = [host for host in members if host.state.peers]
+    if not (previous and session.generation.node.GUARDED_PATH):
+        return []
+    had_tls = not previous[0].state.is_plain
+    lines = balancer_lines(had_tls, previous[0].wants_tls, [*map(_application_socket, members)])
+    routes = open_routes(session, look) if previous[0].wanted.has_keys else None
+    if routes is not None:
+        lines += key_lines(routes)
+    if any(host.state.secret_digest not in ("", host.wanted.secret_digest) for host in previous):
+        lines.append(NEW_SECRET)
+    return lines
+
+
+def _application_socket(host: Host) -> tuple[str, str]:
+    address = host.socket.rpartition(":")[0]
+    return host.id, f"{address}:{host.wanted.ports['aether_app_http_port']}"

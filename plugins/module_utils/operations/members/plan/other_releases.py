@@ -1,0 +1,50 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Refuses a plan that would touch or start a release that the collection cannot operate."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ....basics.errors import Data
+from ....basics.findings import Finding, about
+from ....basics.release import Release, refusal
+from ....cluster.members.host import Host
+from ....cluster.members.plan import Step
+
+LATER = (
+    "Aether %s is later than the versions that this collection knows, and is operated like"
+    " 1.0.0-rc4. The playbook rehearse shows whether it does what the playbooks rely on."
+)
+
+
+def later_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[str]:
+    """One warning, if a node runs such a release or would start with it."""
+    running, starting = _releases(hosts, steps)
+    found = [Release(**data) for data in (*running.values(), *starting.values()) if data]
+    names = sorted({release.name for release in found if release.is_later and release.is_operated})
+    return [LATER % ", ".join(names)] if names else []
+
+
+def other_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
+    """Judged by the JARs on the hosts, so also of nodes that do not answer.
+
+    Such a JAR may lie on a host, as long as no node runs it or would start with it.
+    """
+    running, starting = _releases(hosts, steps)
+    sentences: dict[str, str] = {}
+    for verb, releases in (("runs", running), ("would start with", starting)):
+        for node, data in releases.items():
+            if data and not sentences.get(node):
+                sentences[node] = refusal(verb, Release(**data))
+    return [about(node, "release", text, node=node) for node, text in sentences.items() if text]
+
+
+def _releases(hosts: Sequence[Host], steps: Sequence[Step]) -> tuple[Data, Data]:
+    """For each node the fields of the release that it runs, and of the one that it starts with."""
+    known = {name: data for host in hosts for name, data in host.state.jar_releases.items()}
+    known.update({h.wanted_release: h.wanted_jar for h in hosts if h.wanted_jar})
+    running = {h.id: h.state.current_jar for h in hosts if h.state.active}
+    return running, {step.node: known.get(step.release) for step in steps}

@@ -1,0 +1,49 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Tells an upgrade from its rollback, and names the build that a rollback would return to."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from statistics import mode
+
+from ....cluster.members.host import Host
+from ....cluster.members.plan import Step
+
+NO_TRIAL = "This is a rollback to a build that was installed earlier, so it has no canary trial."
+SET_JAR_BACK = "Set aether_jar back to that build, or the next upgrade undoes the rollback."
+
+
+def is_rollback(change: str, hosts: Sequence[Host]) -> bool:
+    """Tell whether the hosts have got the wanted build before the one that they run.
+
+    A chown can change that order. So all hosts must agree, unless aether_release names the build.
+    """
+    is_earlier = []
+    for host in hosts:
+        newest_first = host.state.releases
+        builds = [
+            name for name in newest_first if name in (host.state.release, host.wanted_release)
+        ]
+        if len(builds) == 2:
+            is_earlier.append(builds[-1] == host.wanted_release)
+    if change != "upgrade" or not any(is_earlier):
+        return False
+    return all(is_earlier) or any(host.installed for host in hosts)
+
+
+def rollback_notes(change: str, hosts: Sequence[Host]) -> list[str]:
+    """Say that the change is a rollback, and what the user has to do after it."""
+    if not is_rollback(change, hosts):
+        return []
+    return [NO_TRIAL, SET_JAR_BACK] if any(host.installed for host in hosts) else [NO_TRIAL]
+
+
+def previous_release(change: str, hosts: Sequence[Host], steps: Sequence[Step]) -> str:
+    """Name the build that an upgrade replaces. Empty for a rollback, and for other changes."""
+    if change != "upgrade" or is_rollback(change, hosts):
+        return ""
+    replaced = [step.former for step in steps if step.release not in ("", step.former)]
+    return mode(filter(None, replaced)) if any(replaced) else ""

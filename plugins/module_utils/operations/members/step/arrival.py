@@ -1,0 +1,183 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Waits until a started node is a member in sync, or until only a restart helps.
+
+The node counts as in sync only if it shows the cluster's state. A node can be ready without it
+(docs/product.md 2).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+
+from ....api.client import EndpointTrouble
+from ....basics.errors import Data
+from ....basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
+from ....cluster.applications.placement import only_host_of
+from ....cluster.look import Look
+from ....cluster.members.membership import held_by, missing_in, unseen_by, why_no_member
+from ....cluster.model import DECOMMISSIONED, ON_DUTY
+from ...session import Session
+from ...via_leader import write_through
+
+# Seconds if the task does not say; more than any measured start needed (docs/product.md 7).
+SYNC_TIMEOUT = 60.0
+CONNECTED_TIMEOUT = 20.0
+OUT_OF_SYNC_AFTER = 4.0  # seconds after which a ready node that is out of sync stays so
+DROPPED_AFTER = 10.0  # seconds after which a lost connection stays lost
+
+
+@dataclass
+class Arrival:
+    """How a started node came up.
+
+    ``restart``: why only a restart helps: ``out_of_sync``, ``alone`` (it sees no other node),
+    ``unconnected`` (it does not see all that run), ``cut_off`` (the same, of a member that leaves)
+    or ``not_ready``. Else empty.
+    """
+
+    look: Look | None = None
+    waited: Waited = field(default_factory=Waited)
+    restart: str = ""
+
+    @property
+    def is_dropped(self) -> bool:
+        """Whether it had the connections that it lacks. Only that ends the wait for them early."""
+        return self.waited.met and self.restart == "unconnected"
+
+    @property
+    def succeeded(self) -> bool:
+        return self.waited.met and not self.restart
+
+
+def wait_for_sync(
+    session: Session,
+    node: str,
+    timeout: float,
+    among: Collection[str] = (),
+    patience: float | None = None,
+    unlisted: bool = False,
+    leaving: Collection[str] = (),
+) -> Arrival:
+    """Wait until ``node`` is a member in sync, or only a restart helps, or the time is over.
+
+    ``among``, ``unlisted``: see why_no_member. ``patience``: seconds for which a ready node may be
+    out of sync. ``leaving``: those of ``among`` that it connects to at once, or never.
+    """
+    is_activated, restart, stuck, apart = False, "", Lasting(), Lasting()
+
+    def poll() -> Polled:
+        nonlocal is_activated, restart
+        look = session.observe()
+        lacks = why_no_member(look, node, among, unlisted)
+        if lacks and not is_activated:  # a drained leader that returns quickly stays decommissioned
+            is_activated = put_on_duty(session, look, node)
+        is_stuck = session.dialect.HAS_LIFECYCLE and look.members[node].trouble == "out of sync"
+        unseen = set(unseen_by(look, node, among) if look.survives({node}) else ())
+        is_apart = apart.has_lasted(unseen, DROPPED_AFTER)
+        if stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER):
+            restart = "out_of_sync"
+            return True, " ".join(lacks)
+        if is_apart and unseen.issubset(leaving):
+            restart = "cut_off"
+            return True, f"{node} does not connect to {', '.join(sorted(unseen))}, which leaves."
+        if is_apart and unseen <= session.ask(node, session.dialect.peers_since_start):
+            restart = "unconnected"
+            return True, "%s has lost its connections to %s." % (node, ", ".join(sorted(unseen)))
+        is_late = look.members[node].trouble == "not ready"
+        restart = "not_ready" if is_late else "unconnected" if unseen else ""
+        return not lacks, " ".join(lacks) or "%s is a member in sync." % node
+
+    def purpose() -> str:
+        return _next_stage(session.last, node)
+
+    waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
+    return Arrival(session.last, waited, restart)
+
+
+def _next_stage(look: Look, node: str) -> str:
+    """Say what a node that has started does next, if all goes well."""
+    member = look.members[node]
+    if not member.ready:
+        return f"Waiting for {node} to become ready."
+    if not look.leader:
+        return "Waiting for the members to elect a leader."
+    if not member.in_sync:
+        return f"Waiting for {node} to get in sync."
+    return f"Waiting for {node} to go on duty."
+
+
+def wait_for_peers(
+    session: Session, node: str, earlier: Collection[str], timeout: float
+) -> Arrival:
+    """While a cluster forms: wait until ``node`` sees all members that were started before it."""
+    arrival, others = Arrival(), set(earlier) - {node}
+
+    def poll() -> Polled:
+        try:
+            connected = session.dialect.connected_peers(session.client, session.endpoint_of(node))
+        except EndpointTrouble as error:
+            arrival.restart = "not_ready"
+            return False, "%s does not answer yet: %s" % (node, error.trouble.text)
+        count = len(others & connected)
+        is_complete = count == len(others)
+        arrival.restart = "" if is_complete else "unconnected" if count else "alone"
+        seen = "sees %d of %d earlier members" % (count, len(others)) if others else "runs"
+        return is_complete, "%s %s." % (node, seen)
+
+    # The next node starts right afterwards.
+    purpose = f"Waiting for {node} to {'connect to the other nodes' if others else 'answer'}."
+    arrival.waited = session.wait(poll, timeout, longest_pause=FIRST_PAUSE, purpose=purpose)
+    return arrival
+
+
+def wait_until_gone(session: Session, node: str, timeout: float) -> Arrival:
+    """Wait until no member sees the node.
+
+    At least one member with a quorum must answer: an error proves nothing.
+    """
+
+    def poll() -> Polled:
+        look = session.observe()
+        members, holders = look.members.values(), held_by(look, node)
+        asked = [m.id for m in members if m.id != node and m.has_state and m.has_quorum]
+        if holders:
+            return False, "%s is still in the views of %s." % (node, ", ".join(holders))
+        text = "%s is gone from every view (asked %s)." % (node, ", ".join(asked))
+        return bool(asked), text if asked else "No other member in sync with a quorum answers."
+
+    purpose = f"Waiting for the other members to notice that {node} has stopped."
+    waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
+    return Arrival(session.last, waited)
+
+
+def put_on_duty(session: Session, look: Look, node: str) -> bool:
+    """Put a decommissioned node back on duty if it is in sync. True if that was sent."""
+    states = [view.lifecycle.get(node) for view in look.answering if view.id in look.with_state]
+    if not (DECOMMISSIONED in states and node in look.with_state and look.members[node].ready):
+        return False
+
+    def is_on_duty() -> bool:
+        return session.ask(node, session.dialect.read_view).lifecycle.get(node) == ON_DUTY
+
+    why = "%s is decommissioned, and must be on duty" % node
+    write_through(session, session.dialect.activate(node), why, is_on_duty)
+    return True
+
+
+def node_result(look: Look | None, node: str, restart: str = "") -> Data:
+    if look is None:
+        return {"node": {"id": node}}
+    member = look.members[node]
+    shown = {"state": member.state, "healthy": member.healthy, "in_sync": member.has_state}
+    return {
+        "node": {"id": node, **shown},
+        "needs_restart": bool(restart),
+        "restart_reason": restart,
+        "missing_in": missing_in(look, node),
+        "held_by": held_by(look, node),
+        "only_host_of": only_host_of(look, node) if restart else [],
+    }

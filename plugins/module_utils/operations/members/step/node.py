@@ -1,0 +1,91 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Module aether_node: starts, restarts or stops a node, or waits for what it is.
+
+It may be a member in sync, connected to others, or gone.
+"""
+
+from __future__ import annotations
+
+from ....basics.errors import AetherError, Data, Options
+from ....cluster.members.plan import Step
+from ...history import with_history
+from ...session import Session, common_result
+from ...step_log import StepLog
+from ..quorum_check import refuse_empty_name, refuse_strangers
+from .arrival import (
+    CONNECTED_TIMEOUT,
+    SYNC_TIMEOUT,
+    node_result,
+    put_on_duty,
+    wait_for_peers,
+    wait_for_sync,
+    wait_until_gone,
+)
+from .traffic import with_traffic
+from .trial import after_trial
+
+ARGUMENT_SPEC: Data = {
+    "name": {"type": "str", "required": True},
+    "state": {
+        "type": "str",
+        "choices": ["present", "absent", "connected", "started", "restarted", "stopped"],
+        "default": "present",
+    },
+    "timeout": {"type": "float"},
+    "earlier": {"type": "list", "elements": "str", "default": [], "aliases": ["peers"]},
+    "service": {"type": "dict", "default": {}},
+    "step": {"type": "dict", "default": {}},
+    "attempts": {"type": "int", "default": 8},
+    "trial_seconds": {"type": "float", "default": 0.0},
+    "check_path": {"type": "str"},
+    "check_headers": {"type": "dict", "no_log": True},
+}
+
+# Seconds to wait if the task does not say.
+TIMEOUTS = {"present": SYNC_TIMEOUT, "absent": 30.0, "connected": CONNECTED_TIMEOUT}
+FAILURES = {"present": "not_present", "absent": "still_present", "connected": "not_connected"}
+
+
+def run(params: Options, session: Session) -> Data:
+    """Raises AetherError: ``not_present``, ``out_of_sync``, ``still_present``, ``not_connected``,
+    ``refused``, ``bad_start``, ``worse``, ``not_changed``, ``not_serving``.
+    """
+    node, state = params["name"], params["state"]
+    refuse_empty_name(node)
+    refuse_strangers(session, node, *params["earlier"])
+    session.sought = node
+    if state not in TIMEOUTS:
+
+        def change() -> Data:
+            changed = session.generation.members.change(after_trial(params, session), session)
+            if session.warnings:
+                changed["warnings"] = [*changed.get("warnings", ()), *session.warnings]
+            if not (session.check_mode or changed.get("falls_back") or changed.get("unfinished")):
+                StepLog(session.folder).note_done(Step.from_data(params["step"]))
+            return changed
+
+        return with_history(session, lambda: with_traffic(params, session, change))
+    timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]
+    if state == "connected":
+        arrival = wait_for_peers(session, node, params["earlier"], timeout)
+    elif state == "absent":
+        arrival = wait_until_gone(session, node, timeout)
+    elif session.check_mode and put_on_duty(session, session.look(), node):
+        text = "%s would be put back on duty." % node
+        return common_result(session, None, msg=text, node={"id": node})
+    else:
+        arrival = wait_for_sync(session, node, timeout)
+    look, waited, reason = arrival.look, arrival.waited, arrival.restart
+    more = node_result(look, node, reason)
+    result = common_result(session, look, waited, msg=waited.last, **more)
+    if arrival.succeeded:
+        return result
+    kind, text = FAILURES[state], "After %.0f s: %s" % (waited.seconds, waited.last)
+    if reason and session.generation.members.worth_restarting([node]):
+        kind = "out_of_sync" if state == "present" else kind
+        text += " Restart %s when nothing writes to the cluster." % node
+    missing = more.get("missing_in")
+    raise AetherError(kind, text, result=result, node=node, reason=reason, missing_in=missing)

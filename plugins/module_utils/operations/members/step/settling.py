@@ -1,0 +1,139 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Waits after a start or a stop: for the seats, the slices, and the copies of the data."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+
+from ....basics.causes import explain
+from ....basics.errors import AetherError
+from ....basics.waiting import SOON, Polled, Waited
+from ....cluster.look import Look
+from ....cluster.members.seats import Seats
+from ....cluster.report import short
+from ...data.whole_copies import members_to_cure, wait_for_copies
+from ...session import Session
+from .balancer import PlaceInBalancer
+from .member_process import MemberProcess
+from .readiness import why_unready
+
+# Seconds
+SEAT_TIMEOUT = 150.0
+SLICES_TIMEOUT = 60.0
+COPIES_TIMEOUT = 300.0
+MOST_CURES = 3  # each new copy may be damaged again
+
+
+def wait_for_seats(
+    session: Session, names: Collection[str], count: int = 0, timeout: float = SEAT_TIMEOUT
+) -> Waited:
+    """Wait until these members are healthy voters, of ``count`` if that is given.
+
+    Raises AetherError (``not_present``).
+    """
+
+    def poll() -> Polled:
+        seats = Seats(session.observe())
+        if seatless := ", ".join(name for name in names if name not in seats.seated):
+            return False, f"Waiting for {seatless} to get a seat."
+        is_resized = count in (0, len(seats.voters))
+        return is_resized, f"Waiting for the cluster to have {count} seats."
+
+    waited = session.wait(poll, timeout, longest_pause=SOON)
+    if not waited.met:
+        seated = Seats(session.last).seated
+        causes = why_unready(session, [name for name in names if name not in seated])
+        causes = causes or "The leader's journal says why."
+        raise AetherError("not_present", f"After {waited.seconds:.0f} s: {waited.last} {causes}")
+    return waited
+
+
+def wait_until_dead(session: Session, name: str) -> None:
+    """Wait until the leader has given up the member's process. Raises AetherError."""
+
+    def poll() -> Polled:
+        seats = Seats(session.observe())
+        heard = {seats.name(node_id) for node_id in seats.leaders.live}
+        has_ended = bool(seats.voters) and name not in heard
+        return has_ended, f"Waiting for the leader to notice the end of {name}."
+
+    waited = session.wait(poll, SEAT_TIMEOUT, longest_pause=SOON)
+    if not waited.met:
+        raise AetherError("still_present", f"After {waited.seconds:.0f} s: {waited.last}")
+
+
+def wait_for_slices(session: Session, artifacts: Collection[str]) -> None:
+    """Give these slices time for their instances. The end of the playbook judges them."""
+
+    def poll() -> Polled:
+        starting = ", ".join(map(short, _lacking_instances(session.observe(), artifacts)))
+        return not starting, f"Waiting for the instances of {starting}."
+
+    if artifacts:
+        session.wait(poll, SLICES_TIMEOUT, longest_pause=SOON)
+
+
+def _lacking_instances(look: Look, artifacts: Collection[str]) -> Iterator[str]:
+    layout = look.layout
+    for artifact in artifacts:
+        serving = layout.on_duty.intersection(layout.active(artifact))
+        if len(serving) < min(layout.targets.get(artifact, 0), len(layout.on_duty)):
+            yield artifact
+
+
+def wait_after_start(session: Session, name: str, artifacts: Collection[str]) -> None:
+    """Wait for the slices and copies of a member that has its seat. Raises AetherError."""
+    wait_for_slices(session, artifacts)
+    seats = Seats(session.last)
+    if any(seats.name(voter) != name for voter in seats.vacant):
+        return  # a later start brings the missing copies
+    wait_for_whole_copies(session)
+    wait_for_seats(session, [name])  # its launcher may have ended it because of a damaged copy
+
+
+def wait_for_whole_copies(session: Session) -> None:
+    """Wait until each partition has its copies, and restart a member whose copy is damaged.
+
+    Raises AetherError with the code of the first finding that stays.
+    """
+    for cures_left in range(MOST_CURES, -1, -1):
+        findings = wait_for_copies(session, session.observe(), COPIES_TIMEOUT)
+        if not findings:
+            return
+        damaged = members_to_cure(findings)
+        if not (damaged and cures_left and _cure(session, damaged[0])):
+            break
+    raise AetherError(findings[0].code, f"No further member is changed. {explain(findings)}")
+
+
+def _cure(session: Session, name: str) -> bool:
+    """Restart a member as it is. False if the task cannot reach its host."""
+    with on_host_of(session, name) as balancer:
+        if session.on_host is None:
+            return False
+        session.say(f"{name} has a damaged copy, and restarts to get a new one.")
+        if balancer:
+            balancer.leave()
+        try:
+            MemberProcess(session, name).end_and({"state": "restarted"})
+            wait_for_seats(session, [name])
+        finally:
+            if balancer:
+                balancer.remove_mark()
+    return True
+
+
+@contextmanager
+def on_host_of(session: Session, name: str) -> Iterator[PlaceInBalancer | None]:
+    """Let ``session.on_host`` lead to this member's host, or be None if that is unknown."""
+    previous = session.on_host
+    host = session.host_of_member(name) if session.host_of_member else None
+    session.on_host = host.run if host else None
+    try:
+        yield PlaceInBalancer(session, name, host.graceful) if host and host.graceful else None
+    finally:
+        session.on_host = previous

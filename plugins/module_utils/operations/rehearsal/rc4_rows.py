@@ -1,0 +1,198 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the playbooks rely on in 1.0.0-rc4.
+
+One cluster goes through all changes, with the records that were written before the first one. It
+halts last, because a node postpones its halt during its first 75 s.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from ...api.admin_key import admin_key
+from ...basics.waiting import Polled
+from ...cluster.members.launch_rules import FOUNDERS, has_seat
+from ...cluster.members.seats import Seats
+from ...host.installed.adapter import compile_adapter
+from ..members.step.member_process import MemberProcess
+from .cluster import ScratchCluster
+from .launcher import admit, joining_step, read_reports
+from .records import check_records, write_again, write_records
+from .rows import Row, expect
+from .shared_rows import (
+    ANEW,
+    BLUEPRINT,
+    FORM,
+    FORMED,
+    REQUESTS,
+    RESTORE,
+    SAVE,
+    errors_of,
+    form_anew,
+    restart,
+)
+
+# Seconds
+REFUSES_WITHIN = 20.0
+ENDS_WITHIN = 60.0
+HALTS_WITHIN = 120.0
+SEATLESS_FOR = 45.0  # after its first answer; a listed node is a member after about 16 s
+
+
+def prepare_adapter(cluster: ScratchCluster) -> str:
+    java = next(iter(cluster.nodes.values()))["command"][0]
+    release = Path(str(cluster.session.folder), "current")
+    compile_adapter(cluster.runner.run_command, java, release, cluster.adapter)
+    admit(cluster, cluster.nodes)
+    return "It has compiled."
+
+
+def refuse_broken_file(cluster: ScratchCluster) -> str:
+    step = cluster.plan("start")[0]
+    try:
+        cluster.start(step, lambda toml: toml + "[broken\n")
+        return _expect_exit(cluster, step.node, 65, REFUSES_WITHIN)
+    finally:
+        cluster.stop_all(patience=0.0)
+
+
+def accept_derived_key(cluster: ScratchCluster) -> str:
+    session = cluster.session
+    headers = {"X-API-Key": admin_key(cluster.secret)}
+    for endpoint in session.endpoints:
+        answer = session.client.probe(endpoint, "GET", "/api/v1/whoami", headers=headers)
+        expect(answer.status == 200, f"{endpoint.name} answers it with {answer.status}.")
+    return "Each member accepts it."
+
+
+def refuse_few_instances(cluster: ScratchCluster) -> str:
+    errors = errors_of(cluster, BLUEPRINT % 2)
+    expect(errors, "It accepts 2 instances, which the playbooks refuse.")
+    return errors
+
+
+def drain_follower(cluster: ScratchCluster) -> str:
+    process = MemberProcess(cluster.session, cluster.follower())
+    process.wait_until_drainable()
+    process.wait_until_it_may_stop()
+    process.drain()
+    return _expect_exit(cluster, process.name, 2, ENDS_WITHIN)
+
+
+def refuse_unlisted(cluster: ScratchCluster) -> str:
+    """Start a joiner for a dead seat, as the next row does, but with its name off the list."""
+    name = _vacate_seat(cluster)
+    step = joining_step(cluster, name)
+
+    def is_seated() -> Polled:
+        return has_seat(step.node_id, read_reports(cluster)), f"{step.node_id} has no seat."
+
+    admit(cluster, [member for member in cluster.nodes if member != name])
+    try:
+        expect(cluster.start(step)["answered"], f"{step.node_id} has not answered.")
+        waited = cluster.session.wait(is_seated, SEATLESS_FOR)
+    finally:
+        cluster.stop(name, patience=0.0)
+        admit(cluster, cluster.nodes)
+    expect(not waited.met, f"{step.node_id} has got a seat, although the list lacks {name}.")
+    return f"{step.node_id} has no seat after {SEATLESS_FOR:g} s."
+
+
+def admit_listed(cluster: ScratchCluster) -> str:
+    """Bring a member back, as after a crash or a reboot of its host."""
+    name = _vacate_seat(cluster)
+    health = cluster.change("start")
+    return f"{name} runs again, as {cluster.id_of(name)}. {health}"
+
+
+def restart_leader(cluster: ScratchCluster) -> str:
+    cluster.complete()
+    return restart(cluster, _leader(cluster))
+
+
+def grow(cluster: ScratchCluster) -> str:
+    admit(cluster, cluster.available)
+    cluster.set_members(list(cluster.available))
+    return cluster.change("add")
+
+
+def shrink(cluster: ScratchCluster) -> str:
+    """Remove two founders, so that the records depend on the copies of the new members."""
+    health = cluster.change("remove", remove=list(cluster.nodes)[:-FOUNDERS])
+    admit(cluster, cluster.nodes)
+    return health
+
+
+def halt(cluster: ScratchCluster) -> str:
+    last = _leader(cluster)
+    for name in set(cluster.nodes) - {last}:
+        cluster.stop(name, patience=0.0)
+    return _expect_exit(cluster, last, 2, HALTS_WITHIN)
+
+
+def form_again(cluster: ScratchCluster) -> str:
+    """Form three members, however many an earlier row has left."""
+    cluster.set_members(list(cluster.available)[:FOUNDERS])
+    admit(cluster, cluster.nodes)
+    return form_anew(cluster)
+
+
+def _expect_exit(cluster: ScratchCluster, name: str, wanted: int, timeout: float) -> str:
+    code = cluster.exit_code(name, timeout)
+    expect(code is not None, f"{cluster.id_of(name)} still runs after {timeout:g} s.")
+    evidence = f"{cluster.id_of(name)} has ended with {code}."
+    expect(code == wanted, evidence)
+    return evidence
+
+
+def _leader(cluster: ScratchCluster) -> str:
+    leader = cluster.session.look().leader or ""
+    expect(leader, "No leader answers.")
+    return leader
+
+
+def _vacate_seat(cluster: ScratchCluster) -> str:
+    """Return a member without a process. A follower is killed, if no earlier row has left one."""
+    running = cluster.running()
+    ended = [name for name in cluster.nodes if name not in running]
+    if not ended:  # one that drains may still run
+        seated = Seats(cluster.session.look()).seated
+        ended = [name for name in cluster.nodes if name not in seated]
+    name = ended[0] if ended else cluster.follower()
+    cluster.stop(name, patience=0.0)
+    return name
+
+
+def _copies_after(row: str, change: str) -> Row:
+    text = f"After {change}, each record can be read, and has its copies."
+    return Row(f"copies_{row}", text, check_records, ("records", row))
+
+
+COMPILED, JOINED = ("adapter",), ("listed",)
+ROWS = (
+    Row("adapter", "The admission adapter compiles against the JAR.", prepare_adapter),
+    Row("broken_file", "A node refuses to start with a broken aether.toml.", refuse_broken_file),
+    FORM._replace(needs=COMPILED),
+    *REQUESTS,
+    Row("derived_key", "The key that follows from the secret works.", accept_derived_key, FORMED),
+    Row("instances", "A slice needs 3 instances.", refuse_few_instances, FORMED),
+    SAVE,
+    Row("records", "A stream keeps its records in three copies.", write_records, FORMED),
+    Row("drain", "A member that is drained ends with 2.", drain_follower, FORMED),
+    Row("unlisted", "A node whose name is not listed gets no seat.", refuse_unlisted, FORMED),
+    Row("listed", "A node whose name is listed takes a dead seat.", admit_listed, FORMED),
+    _copies_after("listed", "a member's return"),
+    Row("leader", "The leader restarts, and the state stays.", restart_leader, JOINED),
+    _copies_after("leader", "the restart"),
+    Row("grow", "The running cluster grows from three to five.", grow, JOINED),
+    _copies_after("grow", "growing"),
+    Row("shrink", "The running cluster shrinks from five to three.", shrink, ("grow",)),
+    _copies_after("shrink", "shrinking"),
+    Row("writable", "The stream still accepts records.", write_again, ("copies_shrink",)),
+    Row("halt", "A member without a majority ends with 2.", halt, JOINED),
+    ANEW._replace(attempt=form_again),
+    RESTORE,
+)

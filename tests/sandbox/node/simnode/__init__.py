@@ -1,5 +1,0 @@
-# Copyright: Contributors to the pragmatica.aether project
-# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-# SPDX-License-Identifier: GPL-3.0-or-later
-
-"""A simulated Aether node, dialect v1. Standard library only; see README.md beside this package."""
