@@ -28,8 +28,8 @@ from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
 from .basics.names import LOOPBACK
 from .basics.option_names import naming
-from .generations.session import Session
 from .operations.ending import end_with_reader
+from .operations.session import Session
 from .operations.session import Session as BaseSession
 
 # Their messages have the code of each reason.

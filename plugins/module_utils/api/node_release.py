@@ -50,10 +50,10 @@ def shown_by(client: Client, endpoint: Endpoint) -> Release | None:
         return PUBLISHED
 
 
-def not_operated(client: Client, endpoints: Sequence[Endpoint]) -> dict[Endpoint, Release]:
-    """The endpoints with a release that the collection cannot operate."""
+def releases_of(client: Client, endpoints: Sequence[Endpoint]) -> dict[Endpoint, Release]:
+    """Ask each endpoint for its release. Those that show none are left out."""
     found = zip(endpoints, client.ask_all(partial(of_node, client), endpoints))
-    return {endpoint: release for endpoint, release in found if release and not release.is_operated}
+    return {endpoint: release for endpoint, release in found if release}
 
 
 def refusal_of(found: dict[Endpoint, Release]) -> str:

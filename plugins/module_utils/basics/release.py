@@ -11,15 +11,14 @@ from typing import NamedTuple
 
 from .names import version_of
 
-# Generations. The releases of one generation have the same API, and change members in the same way.
+# The April builds, the releases that work like 1.0.0-rc4, and all others.
 ALPHA, RC4, NONE = "alpha", "rc4", "none"
 
-# What the collection operates: (generation, whether it is later than rc4) -> how messages name it.
-OPERATED = {
-    (ALPHA, False): "1.0.0-alpha and the April candidate",
-    (RC4, False): "1.0.0-rc4",
-    (RC4, True): "later versions before 2.0",
-}
+OPERATED = "1.0.0-rc4, and later versions before 2.0"
+WAY_FROM_APRIL = (
+    "Stay on version 0.15.0 of the collection. Or run save_state with that version, form a cluster"
+    " of 1.0.0-rc4, run restore_state for the settings, and deploy rebuilt slices."
+)
 
 VERSION = re.compile(r"[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}[A-Za-z0-9.+_-]{0,40}")
 BUILD = re.compile(r"(-SNAPSHOT)?(\+.*)?$")  # says nothing about the release
@@ -34,7 +33,7 @@ class Release(NamedTuple):
 
     @property
     def is_operated(self) -> bool:
-        return (self.generation, self.is_later) in OPERATED
+        return self.generation == RC4
 
 
 APRIL_CANDIDATE = Release("the April candidate", ALPHA)
@@ -59,7 +58,12 @@ def refusal(subject: str, release: Release | None) -> str:
     """
     if release is None or release.is_operated:
         return ""
+    way = (
+        WAY_FROM_APRIL
+        if release.generation == ALPHA
+        else "Use one of these, or Aether's own tools."
+    )
     return (
-        "%s Aether %s, which this collection cannot operate. It operates %s. Use one of these, or"
-        " Aether's own tools." % (subject, release.name, ", and ".join(OPERATED.values()))
+        f"{subject} Aether {release.name}, which this collection cannot operate. It operates"
+        f" {OPERATED}. {way}"
     )

@@ -17,27 +17,14 @@ from ..operations.status import member_advice as rc4_advice
 from .nodes import NODES
 from .rc4 import members as rc4_members
 
-GENERATIONS = {
-    rc4.NAME: Generation(
-        name=RC4,
-        api=rc4,
-        members=rc4_members.Members(),
-        slices=rc4_slices.Slices,
-        slice_rules=rc4_rules.SliceRules,
-        advice=rc4_advice.Advice(),
-        node=NODES[rc4.NAME],
-        backup=Backup(),
-    ),
-}
-
-
-class Session(session.Session):
-    def recognise(self) -> Generation:
-        return GENERATIONS[rc4.NAME]
-
-    def generation_named(self, name: str) -> Generation:
-        return self.generation
-
-    @staticmethod
-    def with_api(name: str) -> Generation:
-        return GENERATIONS[rc4.NAME]
+GENERATION: Generation = Generation(
+    name=RC4,
+    api=rc4,
+    members=rc4_members.Members(),
+    slices=rc4_slices.Slices,
+    slice_rules=rc4_rules.SliceRules,
+    advice=rc4_advice.Advice(),
+    node=NODES[rc4.NAME],
+    backup=Backup(),
+)
+Session = session.Session

@@ -11,7 +11,6 @@ does not use Ansible.
 from __future__ import annotations
 
 import time
-from abc import ABC, abstractmethod
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -22,9 +21,10 @@ from typing import Any, Callable, NamedTuple
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.connection import CONNECTION_SPEC
 from ..api.deadlines import leave, within
-from ..api.endpoints import named_by_hosts, parse_endpoints
+from ..api.endpoints import parse_endpoints
 from ..api.management.api import Api
-from ..api.node_release import not_operated, refusal_of
+from ..api.management.rc4_api import rc4
+from ..api.node_release import refusal_of, releases_of
 from ..api.routing import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
 from ..basics.release import Release, refusal
@@ -36,7 +36,6 @@ from ..cluster.members.member_step import Graceful
 from ..cluster.model import ON_DUTY, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
 from .disks import Disks
-from .generation import Generation, SliceRules, Slices
 from .history import History
 
 SECOND_LOOK = 1.0
@@ -58,7 +57,7 @@ class MemberHost(NamedTuple):
 
 
 @dataclass(eq=False)
-class Session(ABC):
+class Session:
     """One operation on one cluster.
 
     ``params``: the module's parameters, with the connection options. ``check_mode``: nothing is
@@ -129,69 +128,35 @@ class Session(ABC):
     def __exit__(self, *unused: object) -> None:
         self.client.close()
 
-    @abstractmethod
-    def recognise(self) -> Generation[Session]:
-        """Which generation the members are. Raises AetherError."""
+    def recognise(self) -> Any:
+        return self.generation
 
-    @abstractmethod
-    def generation_named(self, name: str) -> Generation[Session]:
-        """For nodes that do not run yet. That of the members, if ``name`` is theirs or unknown."""
+    def generation_named(self, name: str) -> Any:
+        return self.generation
 
     @staticmethod
-    @abstractmethod
-    def with_api(name: str) -> Generation[Session]:
-        """By the option ``api``. For ``auto``, the one that counts while nobody answers."""
+    def with_api(name: str) -> Any:
+        from ..generations.session import GENERATION
 
-    def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Generation[Session]:
-        """``of_hosts``: the generations of the JARs on the hosts. They count if nobody answers."""
-        names = [name for name in of_hosts if name]
-        if look.answering or not names:
-            return self.generation
-        return self.generation_named(max(sorted(names), key=names.count))
+        return GENERATION
+
+    def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Any:
+        return self.generation
 
     @cached_property
-    def generation(self) -> Generation[Session]:
-        try:
-            generation = self.recognise()
-        except AetherError:
-            _refuse(not_operated(self.client, self.endpoints))
-            raise
-        if not (generation.api.HAS_IDS or all(endpoint.name for endpoint in self.endpoints)):
-            self._name_endpoints(generation.api)
-        return generation
-
-    def _name_endpoints(self, api: Api) -> None:
-        """Take the ids from the names of the hosts, for an API in which no node tells its own."""
-
-        def listed_by(endpoint: Endpoint) -> frozenset[str]:
-            try:
-                return api.connected_peers(self.client, endpoint)
-            except EndpointTrouble:
-                return frozenset()
-
-        ids = set(self.members).union(*self.client.ask_all(listed_by))
-        endpoints = named_by_hosts(self.endpoints, ids)
-        if endpoints is None:
-            message = (
-                f"The API '{api.NAME}' does not show node ids, and the names of the hosts do not"
-                " tell them. Give each endpoint as ID=http://HOST:PORT."
-            )
-            raise AetherError("bad_input", message)
-        self.endpoints = self.client.endpoints = endpoints
-        if not self.params.get("members"):
-            self.members = tuple(str(endpoint.name) for endpoint in endpoints)
-        self.client.names.update(self.members)
+    def generation(self) -> Any:
+        return self.with_api("")
 
     @property
     def dialect(self) -> Api:
-        return self.generation.api
+        return rc4
 
     @property
-    def slices(self) -> Slices:
+    def slices(self) -> Any:
         return self.generation.slices(self)
 
     @property
-    def slice_rules(self) -> SliceRules:
+    def slice_rules(self) -> Any:
         return self.generation.slice_rules(self)
 
     def endpoint_of(self, node: str) -> Endpoint:
@@ -212,7 +177,7 @@ class Session(ABC):
 
     def ask_witness(self, question: Question, *more: Any) -> Any:
         """What the last look's witness says about applications. None without an answer."""
-        if self.last.reliable and self.dialect.CAN_APPLY:
+        if self.last.reliable:
             with suppress(EndpointTrouble):
                 return self.ask(self.last.witness.id, question, *more)
         return None
@@ -223,7 +188,7 @@ class Session(ABC):
         ``blueprints``: ids that the cluster may have lost.
         """
         members = [self.endpoint_of(view.id) for view in self.last.answering]
-        told = self.dialect.all_slice_events(self.client, members if self.dialect.CAN_APPLY else ())
+        told = self.dialect.all_slice_events(self.client, members)
         return [*told, *(self.ask_witness(self.dialect.removals, blueprints) or ())]
 
     def require(self, is_able: bool, lack: str) -> None:
@@ -234,16 +199,8 @@ class Session(ABC):
     def observe(self) -> Look:
         """Ask every endpoint at the same time."""
         self.client.names.add(self.sought)
-        dialect = self.dialect  # detected here once, not in every thread
-        views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
-        views = self._with_releases(views)
-        look = self.gathered(views)
-        unproven = [view for view in look.answering if view.id in self.entries.unproven]
-        started = self.slices.proven_starts(unproven) if unproven else ()
-        if not started:
-            return look
-        self.entries.started = {*self.entries.started, *started}
-        return self.gathered(views)
+        views = self.client.ask_all(lambda e: self.dialect.read_view(self.client, e))
+        return self.gathered(self._with_releases(views))
 
     def _with_releases(self, views: list[View]) -> list[View]:
         """The views, of which those of other releases say so. Raises AetherError (``release``).
@@ -251,7 +208,10 @@ class Session(ABC):
         Such a node has other paths. So only members with unexpected answers are asked.
         """
         odd = {v.endpoint for v in views if v.trouble and v.trouble.kind in UNEXPECTED}
-        found = not_operated(self.client, [e for e in self.endpoints if e.url in odd])
+        releases = releases_of(self.client, [e for e in self.endpoints if e.url in odd])
+        if not (releases or self.places):
+            _refuse_other_servers(views)
+        found = {e: release for e, release in releases.items() if not release.is_operated}
         if not (self.watches and any(view.answers for view in views)):
             _refuse(found)
         why = {e.url: Trouble("release", refusal("It runs", r)) for e, r in found.items()}
@@ -344,6 +304,17 @@ def _refuse(found: dict[Endpoint, Release]) -> None:
     if found:
         releases = {e.name or e.url: release.name for e, release in found.items()}
         raise AetherError("release", refusal_of(found), releases=releases)
+
+
+def _refuse_other_servers(views: Sequence[View]) -> None:
+    """Raise AetherError if something answers at every endpoint, and nowhere as Aether does."""
+    if all(view.trouble and view.trouble.kind == "not_aether" for view in views):
+        urls = [view.endpoint for view in views]
+        message = (
+            f"No answer is from Aether. Check that the endpoints ({', '.join(urls)}) have the"
+            " management ports."
+        )
+        raise AetherError("unknown_api", message, endpoints=urls)
 
 
 def refuse_out_of_reach(look: Look) -> None:

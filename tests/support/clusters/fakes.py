@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from simrc4.world import SECRET
 
 
