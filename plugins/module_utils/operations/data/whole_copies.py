@@ -12,21 +12,30 @@ from ...basics.findings import Finding
 from ...basics.waiting import Polled
 from ...cluster.look import Look
 from ..session import Session
+from .copy_reading import watch_of
 
 LAG_PASSES_WITHIN = 30.0  # seconds until good copies confirm their offsets to a new owner
 DECIDED_WITHIN = 45.0  # seconds in which a copy that lags catches up, or counts as damaged
 PURPOSE = "Waiting for the copies of entities, streams and topics."
 
 
+def data_findings(session: Session, look: Look, stopping: Sequence[str] = ()) -> list[Finding]:
+    """Find partitions that lack a good copy. With ``stopping``, those that forbid that stop.
+
+    A finding has a ``play`` if the restart of its member cures it.
+    """
+    copies = watch_of(session).poll(look)
+    return copies.blocking_stop_of(*stopping) if stopping else copies.findings()
+
+
 def wait_for_copies(
     session: Session, look: Look, timeout: float, stopping: Sequence[str] = ()
 ) -> list[Finding]:
     """Return what is still wrong with the copies. The wait ends early if only a restart helps."""
-    members = session.generation.members
-    polls = [members.data_findings(session, look, stopping)]
+    polls = [data_findings(session, look, stopping)]
 
     def poll() -> Polled:
-        polls.append(members.data_findings(session, session.observe(), stopping))
+        polls.append(data_findings(session, session.observe(), stopping))
         return _is_final(polls[-1]), " ".join(finding.problem for finding in polls[-1][:1])
 
     if timeout > 0 and not _is_final(polls[0]):

@@ -18,6 +18,7 @@ from ....saving.choice import Candidate, choose
 from ....saving.host_states import HostStates
 from ....saving.saved import jar_in
 from ....saving.saved_data import jar_data_names
+from ...data.copy_reading import read_names
 from ...session import Session
 
 USUAL_JAR_SIZE = 10 * 1024 * 1024  # sets only the time that a transfer may take
@@ -29,7 +30,7 @@ def data_lost_by(
     """Return what these steps lose. For a cluster that is down, its saved states tell that."""
     if not (order.anew and order.steps):
         return DataLoss()
-    names = session.generation.members.data_names(session, look)
+    names = read_names(session, look)
     if names is None:
         names = [UNKNOWN] if look.reliable else _names_in_saved_states(session, hosts)
     return DataLoss(names, is_allowed)
