@@ -12,8 +12,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ..basics.release import RC4
-
 SITE, RESTART, FULL_RESTART = "site", "rolling_restart", "full_restart"
 APPLY = "scale_slices -e aether_blueprint=FILE"
 # The cluster may have another version of the application by now.
@@ -26,13 +24,10 @@ class Remedy(NamedTuple):
     """A play with its options. The finding has the values for the braces."""
 
     play: str
-    on_rc4: str | None = None  # if it differs
     in_standby: str | None = None  # the same on the side of a pair that has no traffic
 
 
 BY_HAND = Remedy(NO_PLAY)
-# There site stops no node that answers.
-SITE_ON_APRIL = Remedy(SITE, on_rc4=NO_PLAY)
 DEPLOY = Remedy(
     "deploy -e aether_blueprint=FILE",
     in_standby="deploy -e aether_blueprint=FILE -e aether_allow_standby=true",
@@ -56,15 +51,15 @@ REMEDIES = {
     "wrong_id": BY_HAND,
     "runs_twice": BY_HAND,
     "id_changed": BY_HAND,
-    # Members that are not healthy
-    "not_ready": SITE_ON_APRIL,
-    "no_state": SITE_ON_APRIL,
-    "no_quorum": SITE_ON_APRIL,
-    "no_leader": SITE_ON_APRIL,
-    "dead_leader": SITE_ON_APRIL,
-    "two_leaders": SITE_ON_APRIL,
-    "split_views": Remedy(RESTART, on_rc4=NO_PLAY),
-    "not_on_duty": Remedy(RESTART, on_rc4=NO_PLAY),
+    # Members that are not healthy. site stops no node that answers.
+    "not_ready": BY_HAND,
+    "no_state": BY_HAND,
+    "no_quorum": BY_HAND,
+    "no_leader": BY_HAND,
+    "dead_leader": BY_HAND,
+    "two_leaders": BY_HAND,
+    "split_views": BY_HAND,
+    "not_on_duty": BY_HAND,
     "drained": BY_HAND,
     "keeps_crashing": BY_HAND,
     "worker": Remedy(SITE),
@@ -84,7 +79,7 @@ REMEDIES = {
     "lost_for_good": Remedy("recover"),
     "not_stopped": BY_HAND,
     "connected_stranger": BY_HAND,
-    # Only on 1.0.0-rc4
+    # The cluster as a whole
     "halted": Remedy(SITE),
     "halting": Remedy(SITE),
     "forming": Remedy(SITE),
@@ -102,8 +97,8 @@ REMEDIES = {
     "removed": Remedy(APPLY),
     "removed_but_saved": Remedy("restore_state"),
     "does_not_start": DEPLOY,
-    "given_up": SITE_ON_APRIL,
-    "stale_entry": SITE_ON_APRIL,
+    "given_up": BY_HAND,
+    "stale_entry": BY_HAND,
     "no_room": Remedy("scale_slices -e aether_artifact={artifact} -e aether_instances={count}"),
     "application_fails": BY_HAND,
     "moving": BY_HAND,
@@ -117,12 +112,12 @@ REMEDIES = {
     "unreadable_drain": BY_HAND,
     "small_heap": Remedy(RESTART),
     # Routes and topics
-    "lost_routes": Remedy(SITE, on_rc4=FULL_RESTART),
+    "lost_routes": Remedy(FULL_RESTART),
     "unread_routes": BY_HAND,
     "shared_route": DEPLOY,
     "open_route": Remedy(RESTART),
     "security_overrides": DEPLOY,
-    "unsubscribed": SITE_ON_APRIL,
+    "unsubscribed": BY_HAND,
     "misdirected": Remedy(RESTART),
     "unread_subscriptions": BY_HAND,
     # The lock, keepers and certificates
@@ -142,7 +137,7 @@ REMEDIES = {
     "own_certificate": Remedy("authority"),
     "authority_certificate": BY_HAND,
     # Hosts that differ from the inventory
-    "not_ours": Remedy("adopt", on_rc4=NO_PLAY),
+    "not_ours": BY_HAND,
     "missing_jar": Remedy(SITE),
     "firewall": Remedy(SITE),
     "former_address": Remedy(RESTART),
@@ -166,13 +161,11 @@ REMEDIES = {
 }
 
 
-def play_for(code: str, generation: str = "", in_standby: bool = False) -> str:
+def play_for(code: str, _unused: str = "", *, in_standby: bool = False) -> str:
     """Return the play that ends a finding, with its options. Empty if there is none."""
     remedy = REMEDIES.get(code, BY_HAND)
     if in_standby and remedy.in_standby is not None:
         return remedy.in_standby
-    if generation == RC4 and remedy.on_rc4 is not None:
-        return remedy.on_rc4
     return remedy.play
 
 

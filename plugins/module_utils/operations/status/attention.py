@@ -28,6 +28,7 @@ NO_REMEDY = "No playbook fixes this."
 # These pass by themselves, bring their own command, or the next finding's playbook continues.
 NO_DEAD_END = ("moving", "drained", "left_behind", "masked")
 PASSES = "Aether usually corrects this by itself within five minutes. Run status again then."
+GIVEN_UP = "If it stays so, the journals in a support bundle say why."
 NO_KEEPER = (
     "No keeper answers on the host of %s. Install the keepers, and open their port for this"
     " machine."
@@ -60,29 +61,9 @@ ITEM = TextWrapper(WIDTH, "- ", "  ", break_long_words=False, break_on_hyphens=F
 
 
 class Advice(Protocol):
-    """What helps a cluster of one generation.
-
-    ``SIZES``: the fewest and the most members. ``hosts_up``: members whose hosts answer, with or
-    without a node.
-    """
-
-    SIZES: tuple[int, int]
-    GIVEN_UP: str  # the sentence about a slice that the cluster has given up
-    REMOVED_BUT_SAVED: str  # the same about a blueprint that it has removed, and keepers have
-
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
-    ) -> list[Finding]:
-        """``workers``: nodes of the inventory that the product made workers."""
-
-    def of_changes(self, look: Look) -> list[Finding]:
-        """Changes of members that the cluster has begun, and not ended."""
-
-    def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
-        """Member -> whether only a play brings it back. Empty where nodes start by themselves."""
-
-    def is_halted(self, look: Look) -> bool | None:
-        """Whether every process has ended. None where nodes start by themselves."""
+    ) -> list[Finding]: ...
 
 
 def flagged(code: str, problem: str, **values: object) -> Finding:
@@ -95,8 +76,11 @@ def of_nodes(code: str, nodes: Sequence[str], text: str) -> list[Finding]:
     return [flagged(code, text % ", ".join(nodes), nodes=",".join(nodes))] if nodes else []
 
 
-def with_plays(found: Sequence[Finding], generation: str, in_standby: bool) -> list[Finding]:
-    plays = [play_for(one.code, generation, in_standby).format(**one.values) for one in found]
+def with_plays(
+    found: Sequence[Finding], _unused: str = "", *, in_standby: bool = False
+) -> list[Finding]:
+    """Give each finding the playbook that ends it."""
+    plays = [play_for(one.code, in_standby=in_standby).format(**one.values) for one in found]
     return [replace(finding, play=play) for finding, play in zip(found, plays)]
 
 
@@ -171,7 +155,6 @@ def of_slices(
     removed: Mapping[str, Event],
     failed: Mapping[str, Event],
     saved: bool,
-    advice: Advice,
     blocked: Collection[Place] = (),
 ) -> list[Finding]:
     """What helps slices that do not run as wanted.
@@ -184,7 +167,7 @@ def of_slices(
     for blueprint, event in sorted(removed.items()):
         how = "Apply it again." if event.is_race else "Apply a version that starts."
         if saved:
-            how = advice.REMOVED_BUT_SAVED
+            how = "Restore the saved one."
         text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
         text %= (blueprint, event.artifact, event.node, event.reason, how)
         found.append(flagged("removed_but_saved" if saved else "removed", text))
@@ -204,7 +187,7 @@ def of_slices(
                 code = "stale_entry"
                 why = f"{BLOCKED % ('instance', ', '.join(nodes))} A member must restart."
             elif artifact in given_up(look) or not_activated(look):
-                code, why = "given_up", advice.GIVEN_UP
+                code, why = "given_up", GIVEN_UP
             elif wanted > room:
                 code = "no_room"
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."

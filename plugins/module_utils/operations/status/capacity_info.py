@@ -24,6 +24,7 @@ from ...cluster.members.host import Host, read_hosts
 from ...cluster.members.refusals import MOST
 from ...cluster.remedies import command_for
 from ...cluster.report import columns
+from ...host.config.rc4_node import Node
 from ..heap import estimate_heap
 from ..measuring import measure
 from ..session import Session, common_result
@@ -61,7 +62,7 @@ def run(params: Options, session: Session) -> Data:
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)
     history = estimate_heap(session)
-    sizes = session.generation.advice.SIZES
+    sizes = min(Node.SIZES), max(Node.SIZES)
     report, findings = capacity_report(
         look, loads, params["profile"], sizes, history, params["command"]
     )

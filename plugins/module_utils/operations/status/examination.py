@@ -50,6 +50,7 @@ from .drains import with_ends_of_drains
 from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
 from .lost_members import without_effects
 from .lost_states import with_lost_states
+from .member_advice import of_changes, of_members
 from .open_matters import of_unset_overrides, of_warnings
 from .peer_lists import with_peer_lists
 from .tls_change import with_tls_change
@@ -124,7 +125,7 @@ class Examination:
             to_fix = of_nodes("not_stopped", running, NOT_STOPPED)
         else:
             to_fix = self._with_causes(self._findings())
-        return with_plays(to_fix, self.generation.name, not self.standby.gets_traffic)
+        return with_plays(to_fix, in_standby=not self.standby.gets_traffic)
 
     def _findings(self) -> list[Finding]:
         session, hosts, compares = self.session, self.hosts, self.params["compare"]
@@ -147,15 +148,15 @@ class Examination:
         return [*findings, *(unfinished or self.application.findings())]
 
     def _of_cluster(self) -> list[Finding]:
-        advice, keepers = self.generation.advice, self.keepers or {}
+        keepers = self.keepers or {}
         slices = self._of_slices()
         hosts_up = {*keepers, *(host.id for host in self.hosts if host.state.current_jar)}
         explained = with_causes(self.look, self.hosts, keepers)
-        members = advice.of_members(explained, self.workers, hosts_up)
+        members = of_members(explained, hosts_up)
         return [
             *needs_attention(self.look, members, slices, self.certificates, self.keepers),
             *of_routes(self.routing, self.session.slice_rules.can_share_routes()),
-            *advice.of_changes(self.look),
+            *of_changes(self.look),
             *self._of_copies(),
         ]
 
@@ -167,12 +168,12 @@ class Examination:
         return wait_for_copies(self.session, self.look, DAMAGE_SHOWS if waits else 0.0)
 
     def _of_slices(self) -> list[Finding]:
-        session, look, advice = self.session, self.look, self.generation.advice
+        session, look = self.session, self.look
         failed = not_started(self.events)
         is_saved = any(report.version for report in (self.keepers or {}).values())
         blocked = blocking(session.entries.unloaded, look)
         findings = _held(session) or of_slices(
-            look, session.entries.notes, self.removed, failed, is_saved, advice, blocked
+            look, session.entries.notes, self.removed, failed, is_saved, blocked
         )
         with suppress(AetherError):  # the table shows a member that does not answer
             downgraded = session.generation.members.downgraded(session)

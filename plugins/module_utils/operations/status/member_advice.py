@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What helps members of 1.0.0-rc4."""
+"""What helps members that are down, unhealthy, or not those of the inventory."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from ...basics.findings import Finding
-from ...basics.release import RC4
 from ...cluster.look import Look
 from ...cluster.members.ids import name_in
 from ...cluster.members.lost_hosts import way_without
@@ -41,61 +40,70 @@ OPEN_SEATS = (
 NO_SEAT = "%s is in the inventory, and has no seat in the cluster."
 ENDS = "The node ends after its drain."
 STOP_IT = "If it stays so, stop its service, and run site."
-# No play fixes these on any version.
-OF_SETUP = tuple(code for code in REMEDIES if not play_for(code))
+# Troubles of a node that answers. Other findings without a playbook are mistakes of the setup.
+UNHEALTHY = (
+    *("not_ready", "no_state", "no_quorum", "no_leader", "dead_leader", "two_leaders"),
+    *("split_views", "not_on_duty"),
+)
+OF_SETUP = tuple(code for code in REMEDIES if not play_for(code) and code not in UNHEALTHY)
 
 
 class Advice:
-    """See operations/status/attention.py."""
-
-    GIVEN_UP = "If it stays so, the journals in a support bundle say why."
-    REMOVED_BUT_SAVED = "Restore the saved one."
-    SIZES = min(Node.SIZES), max(Node.SIZES)
-
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
     ) -> list[Finding]:
-        wrong = [reason for reason in look.reasons if reason.code in OF_SETUP]
-        down, running = _down(look), [view.id for view in look.answering]
-        if lost := _lost_hosts(look, hosts_up):
-            sentence = way_without(lost, len(look.ids) - len(lost), is_down=True)
-            return [*wrong, flagged("lost_hosts", sentence, nodes=",".join(lost))]
-        if self.is_halted(look):
-            return [flagged("halted", HALTED)]
-        voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
-        new = [node for node in look.ids if voters and node not in voters]
-        gone = [node for node in down if node not in new]
-        absent = [
-            *of_nodes("down", [node for node in gone if node in hosts_up], REBOOTED),
-            *of_nodes("down", [node for node in gone if node not in hosts_up], SILENT),
-        ]
-        if look.absent_running:
-            outdated = outdated_inventory([name_in(node) for node in look.absent_running])
-            return [outdated, *wrong, *absent, *_unhealthy(look, new)]
-        if not look.holds("majority"):
-            whole = of_nodes("forming", running, FORMING)
-            if are_founders_stuck(look):
-                whole = of_nodes("forming", running, STUCK)
-            elif voters:
-                whole = of_nodes("halting", [] if wrong or look.quorate else running, HALTS)
-            return [*wrong, *whole, *absent] or _unhealthy(look, new)
-        seats = [_of_absent(look, new)] if look.absent else of_nodes("not_added", new, NO_SEAT)
-        return [*wrong, *absent, *_unhealthy(look, new), *seats]
+        return of_members(look, hosts_up)
 
-    def of_changes(self, look: Look) -> list[Finding]:
-        seats = Seats(look)
-        if seats.wanted > len(seats.voters):
-            return [flagged("open_seats", OPEN_SEATS % (seats.wanted, len(seats.voters)))]
-        return []
 
-    def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
-        seats = Seats(look)
-        dead = {seats.name(voter) for voter in seats.dead if voter in seats.leaders.dead}
-        ended = dead.union(hosts_up).intersection(_down(look))
-        return {node: node in ended for node in look.ids}
+def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
+    """Advise on the members. ``hosts_up``: those whose hosts answer, with or without a node."""
+    wrong = [reason for reason in look.reasons if reason.code in OF_SETUP]
+    down, running = _down(look), [view.id for view in look.answering]
+    if lost := _lost_hosts(look, hosts_up):
+        sentence = way_without(lost, len(look.ids) - len(lost), is_down=True)
+        return [*wrong, flagged("lost_hosts", sentence, nodes=",".join(lost))]
+    if is_halted(look):
+        return [flagged("halted", HALTED)]
+    voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
+    new = [node for node in look.ids if voters and node not in voters]
+    gone = [node for node in down if node not in new]
+    absent = [
+        *of_nodes("down", [node for node in gone if node in hosts_up], REBOOTED),
+        *of_nodes("down", [node for node in gone if node not in hosts_up], SILENT),
+    ]
+    if look.absent_running:
+        outdated = outdated_inventory([name_in(node) for node in look.absent_running])
+        return [outdated, *wrong, *absent, *_unhealthy(look, new)]
+    if not look.holds("majority"):
+        whole = of_nodes("forming", running, FORMING)
+        if are_founders_stuck(look):
+            whole = of_nodes("forming", running, STUCK)
+        elif voters:
+            whole = of_nodes("halting", [] if wrong or look.quorate else running, HALTS)
+        return [*wrong, *whole, *absent] or _unhealthy(look, new)
+    seats = [_of_absent(look, new)] if look.absent else of_nodes("not_added", new, NO_SEAT)
+    return [*wrong, *absent, *_unhealthy(look, new), *seats]
 
-    def is_halted(self, look: Look) -> bool:
-        return len(_down(look)) == len(look.ids)
+
+def of_changes(look: Look) -> list[Finding]:
+    """Find a change of members that the cluster has begun, and not ended."""
+    seats = Seats(look)
+    if seats.wanted > len(seats.voters):
+        return [flagged("open_seats", OPEN_SEATS % (seats.wanted, len(seats.voters)))]
+    return []
+
+
+def ended(look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
+    """Tell for each member whether its node is known to have ended."""
+    seats = Seats(look)
+    dead = {seats.name(voter) for voter in seats.dead if voter in seats.leaders.dead}
+    ended = dead.union(hosts_up).intersection(_down(look))
+    return {node: node in ended for node in look.ids}
+
+
+def is_halted(look: Look) -> bool:
+    """Tell whether every node has ended."""
+    return len(_down(look)) == len(look.ids)
 
 
 def _lost_hosts(look: Look, hosts_up: Collection[str]) -> list[str]:
@@ -127,7 +135,7 @@ def _unhealthy(look: Look, new: Collection[str]) -> list[Finding]:
         remedy = ""
         if code not in REMEDIES or code in (*OF_SETUP, "down", "lists_differ"):
             continue
-        if not play_for(code, RC4):
+        if not play_for(code):
             remedy = ENDS if code == "not_on_duty" else STOP_IT
         if reason.node not in new:
             causes.setdefault(reason.node, replace(reason, code=code, remedy=remedy))

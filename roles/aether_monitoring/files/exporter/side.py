@@ -33,6 +33,7 @@ from aether.cluster.operator_warnings import OperatorWarning
 from aether.cluster.standby import prevailing
 from aether.generations.session import Session
 from aether.operations.routes import with_delivery
+from aether.operations.status.member_advice import ended, is_halted
 from aether.saving.keepers import ask_keepers
 
 from .addresses import Addresses
@@ -88,7 +89,6 @@ class Side:
         times = {"connect_timeout": timeout / 4, "read_timeout": timeout / 2}
         self._options = {**config["options"], **times}
         self._leaderless_since: float | None = None
-        self._generation = ""  # of the members that answered last
         self._meters: dict[Endpoint, Meter] = defaultdict(Meter)
         self._restarts = Restarts()
         self._cpu_limits: dict[str, float | None] = {}
@@ -193,13 +193,9 @@ class Side:
             samples += of_keepers(
                 [str(v.name) for v in asked.views if v.name not in heard], reports
             )
-        if look.answering:
-            self._generation = session.generation.name
-        known = [report.generation for report in reports.values() if report.generation]
-        advice = session.generation_also_if_down(look, known or [self._generation]).advice
-        ended = advice.ended(asked, reports.keys() - heard)
-        samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
-        samples.append(("aether_cluster_halted", advice.is_halted(asked)))
+        has_ended = ended(asked, reports.keys() - heard)
+        samples += [("aether_member_ended", is_so, node) for node, is_so in has_ended.items()]
+        samples.append(("aether_cluster_halted", is_halted(asked)))
         # A member that hangs uses up the time of the poll, and has an alert of its own.
         is_late = any(view.trouble and view.trouble.kind == "hanging" for view in asked.views)
         if asked.holds("majority") and not is_late:
