@@ -13,7 +13,7 @@ from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
 from ..cluster.applications.routes import Routing, routing_of
 from ..cluster.applications.stale_calls import StaleCall
-from .repair_log import INTACT, RepairLog
+from .applications.subscriptions import lost_subscriptions
 from .session import Session
 from .via_leader import ask_members
 
@@ -35,19 +35,16 @@ def read_routing(session: Session) -> Routing:
     """Read the routes, and what keeps messages from their subscribers."""
     if not _shows_routes(session):
         return Routing()
-    routing = with_delivery(session, read_routes(session))
-    if not (routing.unreachable_slices() or routing.delivery.stale_calls or routing.unread):
-        RepairLog(session.folder).note(INTACT)
-    return routing
+    return with_delivery(session, read_routes(session))
 
 
 def _shows_routes(session: Session) -> bool:
-    return bool(session.dialect.TOPOLOGY and session.last.layout.targets)
+    return bool(session.last.layout.targets)
 
 
 def with_delivery(session: Session, routing: Routing) -> Routing:
     """Add what keeps messages from their subscribers."""
-    return replace(routing, delivery=session.generation.members.delivery(session, routing))
+    return replace(routing, unsubscribed=lost_subscriptions(session))
 
 
 def confirmed_routing(session: Session, timeout: float = ANNOUNCED_WITHIN) -> Routing:

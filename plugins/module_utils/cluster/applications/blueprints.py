@@ -36,6 +36,8 @@ INLINE_SLICES = (
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
 SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")  # of 1.0.0-rc4
+FEWEST_INSTANCES = 3  # that Aether takes for a slice; also its default
+LOWEST_MINIMUM = 2
 
 
 @dataclass(frozen=True)

@@ -18,6 +18,7 @@ from ...basics.names import base, is_artifact
 from ..report import short, some
 from .blueprints import Floor, Slice
 
+RC4 = Floor(3, 2, False, True)
 VARIABLE = "aether_slice_instances"
 AMOUNT = re.compile(r"([0-9]{1,6})(?:\.0+)? ?(%?)")  # Jinja's round and / give 3.0
 AMOUNTS = "a whole number from 1, or a share of the members from 1% to 100%"
@@ -96,7 +97,7 @@ def counts_for(
     rule: CountRule,
     slices: Sequence[Slice],
     members: int,
-    floor: Floor,
+    floor: Floor = RC4,
     others: Collection[str] = (),
 ) -> RuledCounts:
     """Compute the counts of these slices, which have the numbers of their blueprints.

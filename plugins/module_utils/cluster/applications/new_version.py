@@ -101,7 +101,7 @@ def topics_of(manifests: Iterable[Manifest]) -> Sections:
     return {m.artifact: frozenset(one.section for one in m.subscriptions) for m in manifests}
 
 
-def lost_messages(replaced: Sections, has_durable_topics: bool) -> Iterator[str]:
+def lost_messages(replaced: Sections, has_durable_topics: bool = True) -> Iterator[str]:
     """Announce the gap of subscribers that unload before their successors start.
 
     A topic drops what is published while it has no subscriber.

@@ -66,7 +66,12 @@ class Routing:
     unread: Mapping[str, Trouble] = field(default_factory=dict)
     subscribers: Sections = field(default_factory=dict)
     publishers: Sections = field(default_factory=dict)
-    delivery: Delivery = field(default_factory=Delivery)
+    # By artifact: a sentence about the consumers and scheduled tasks that it lacks.
+    unsubscribed: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def delivery(self) -> Delivery:
+        return Delivery(self.unsubscribed)
 
     def lost(self) -> list[LostRoutes]:
         """List what each member neither runs nor can forward."""

@@ -30,7 +30,9 @@ class Build:
     search: JarSearch
 
 
-def read_build(source: Path, folders: Sequence[Path], floor: Callable[[], Floor]) -> Build:
+def read_build(
+    source: Path, folders: Sequence[Path], floor: Callable[[], Floor] = lambda: Floor(3, 2)
+) -> Build:
     """Raises AetherError (``bad_input``)."""
     try:
         return _read(source, JarSearch(folders), floor)

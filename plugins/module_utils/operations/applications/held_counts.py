@@ -59,6 +59,11 @@ def missing_holds(session: Session, artifacts: Collection[str]) -> Iterator[Miss
             yield MissingHold(document.id, unheld, with_holds(file, unheld))
 
 
+def unheld_counts(session: Session, artifacts: Collection[str]) -> list[Finding]:
+    """Find those of these slices whose count the autoscaler may still change."""
+    return [hold.as_finding() for hold in missing_holds(session, artifacts)]
+
+
 def hold_counts(session: Session, artifacts: Collection[str]) -> tuple[list[str], list[str]]:
     """Hold these slices. Returns remarks, and warnings."""
     remarks = []

@@ -57,6 +57,11 @@ def rolled_back(documents: Iterable[Document]) -> dict[str, str]:
     return {pair[0]: text % pair for d in documents for pair in d.rolled_back.items()}
 
 
+def read_downgraded(session: Session) -> dict[str, str]:
+    """Ask for the slices that Aether has rolled back. Empty if no member is in sync."""
+    return rolled_back(read_documents(session)) if session.last.reliable else {}
+
+
 @dataclass(frozen=True)
 class Former:
     """What a change replaces. ``blueprint``: None if there was none.
