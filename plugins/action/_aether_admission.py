@@ -14,7 +14,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.basics.release import RC4
-from ..module_utils.host.installed.booting import ask_at_once
+from ..module_utils.host.system.threads import ask_at_once
 from ..plugin_utils.ansible_compat.connections import variables_to_connect
 from ..plugin_utils.ansible_compat.remote_host import other_host
 from ..plugin_utils.hosts import admission

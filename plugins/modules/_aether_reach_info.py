@@ -71,8 +71,8 @@ from typing import Any, NamedTuple
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options, required
-from ..module_utils.host.installed.booting import ask_at_once
 from ..module_utils.host.preflight import listening
+from ..module_utils.host.system.threads import ask_at_once
 
 # A packet with a version of QUIC that no server has (RFC 9000, 15). It answers with its versions.
 QUIC = b"\xc0\x1a\x2a\x3a\x4a\x08aether-1\x08aether-2".ljust(listening.DATAGRAM, b"\0")

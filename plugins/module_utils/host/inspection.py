@@ -29,7 +29,6 @@ from .disk import Disk
 from .firewall.state import read_filter
 from .installed.adapter import compiled_source
 from .installed.belonging import has_fresh_ids, node_id_of, peers_of
-from .installed.booting import is_locked
 from .installed.credentials import running_credentials
 from .installed.launcher_files import LauncherFiles, has_launcher
 from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
@@ -39,7 +38,7 @@ from .installed.running import what_runs
 from .installed.secret_files import secret_files
 from .jars.node_jar import installed
 from .notes import notes
-from .notes.locking import DEFAULT_PATH, holder_of
+from .notes.locking import DEFAULT_PATH, holder_of, is_locked
 from .notes.maintenance import MARK
 from .notes.pending_files import invocation_of
 from .notes.standby import read_note

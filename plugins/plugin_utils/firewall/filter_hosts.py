@@ -22,7 +22,7 @@ from ...module_utils.basics.errors import Data
 from ...module_utils.basics.files import read_json, replacing
 from ...module_utils.host.firewall.admission import Admission
 from ...module_utils.host.firewall.state import FilterState
-from ...module_utils.host.installed.booting import ask_at_once
+from ...module_utils.host.system.threads import ask_at_once
 from ..ansible_compat.connections import variables_to_connect
 from ..ansible_compat.remote_host import RemoteHost, other_host
 from ..inventory.cluster import Inventory

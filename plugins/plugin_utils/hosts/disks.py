@@ -21,7 +21,7 @@ from ansible import context
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
 from ...module_utils.host.disk import Answers, Disk
-from ...module_utils.host.installed.booting import ask_at_once
+from ...module_utils.host.system.threads import ask_at_once
 from ..ansible_compat.connections import LOCAL, kind_of, variables_to_connect
 from ..ansible_compat.remote_host import RemoteHost, other_host
 from ..inventory.cluster import Inventory, members_of

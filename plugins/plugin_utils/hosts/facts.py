@@ -212,6 +212,10 @@ def wrong_settings(variables: HostVariables, generation: str, members: Membershi
     return node_findings(variables, api_of(generation, value_of("aether_api", variables)), members)
 
 
+def setting_errors(variables: HostVariables, names: Sequence[str]) -> list[str]:
+    return wrong_settings(variables, "", Membership(names))
+
+
 def for_preflight(inventory: Inventory) -> list[Data]:
     """One dictionary per host of the cluster, see module_utils/host/preflight/preflight.py."""
     hosts = inventory.nodes

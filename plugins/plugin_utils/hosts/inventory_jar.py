@@ -27,7 +27,7 @@ from ...module_utils.basics.limits import JAR_SIZE
 from ...module_utils.basics.release import refusal
 from ...module_utils.host.jars.archive import UnfitJar, verify
 from ...module_utils.host.jars.node_jar import lacks_main_class, of_jar
-from ..inventory.variables import HostVariables, value_of
+from ..inventory.variables import HostVariables, Variables, value_of
 from ..run_state import HostResults
 
 VARIABLES = ("aether_jar", "aether_jar_url", "aether_jar_sha256")
@@ -84,6 +84,23 @@ def jar_problem(variables: HostVariables) -> str:
         return ""
     download = HostResults(variables).jar_download if value_of("aether_jar_url", variables) else {}
     return str(jar_of(variables)["problem"] or _download_problem(download))
+
+
+def release_of_inventory(variables: Variables, looks: Iterable[Mapping[str, Any]]) -> Data:
+    """Return the fields of the Release that the inventory names. Empty if that is unknown."""
+    named, url = value_of("aether_release", variables), value_of("aether_jar_url", variables)
+    name = (named or value_of("aether_jar_sha256", variables))[:12].lower()
+    on_hosts = filter(None, ((seen.get("jar_releases") or {}).get(name) for seen in looks))
+    path = value_of("aether_jar", variables)
+    if url:  # where role aether_install keeps it
+        path = "%s/aether-node-%s.jar" % (value_of("aether_download_dir", variables), name)
+    return dict(next(on_hosts, None) or ({} if named else _release_of(os.path.expanduser(path))))
+
+
+@cache
+def _release_of(path: str) -> Data:
+    release = of_jar(path)
+    return release._asdict() if release else {}
 
 
 def is_needed(change: str, inspections: Iterable[Mapping[str, Any]]) -> bool:

@@ -26,7 +26,7 @@ from . import startup
 from .config_rules import SHORTEST_SECRET, port_findings, secret_findings
 from .configuration import OWN, Configuration, Tree, configure, values
 from .node import Membership, Setup, tls_files
-from .startup import Facts
+from .startup import CLOSE_API, Facts
 
 NAME, LABEL = "AETHER_CLUSTER_NAME", re.compile(r"[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
 STOP_TIMEOUT = 40  # seconds; the node gives up its own stop after 35
@@ -42,40 +42,11 @@ INSTEAD = {
 # With the default of 2, a new copy of a partition fetches before its log is open, and is damaged.
 RESHUFFLE = "streaming.reshuffle_concurrency"
 ALL_AT_ONCE = 1024
-CLOSE_API = (
-    "Aether has one security mode for both ports. Set aether_app_access to api_key: routes that a"
-    " slice declares public still need no key."
-)
 # Variable of aether_extra_env -> what to use instead. Aether shows its variables to every API key.
 KEY_VARIABLES = {
     "AETHER_CLUSTER_SECRET": "aether_cluster_secret",
     "AETHER_API_KEYS": "aether_api_keys",
     "AETHER_API_KEY": "aether_api_keys",
-}
-FRESH = "Its launcher starts it again, under a fresh id."
-# Text in the journal of a process that has ended -> what to do. The first match counts.
-CAUSES = {
-    "was used before": "It has no admission adapter. Run status.",
-    "Unknown cloud provider": "The admission adapter is missing. Run the playbook again.",
-    "was refused by the cluster": FRESH,
-    "refusing to start: config file": "Correct aether_config.",
-    "FATAL: " + NAME: "Correct aether_cluster_name.",
-    "No cluster secret configured": "Set aether_cluster_secret.",
-    "is not writable": "Let aether_user write to the folder storage in aether_data_dir.",
-    "Refusing to start: JVM": "Install a newer Java, or add that option to aether_java_options.",
-    "SWIM failed to start on UDP port": startup.CAUSES["Address already in use"],
-    "reason=QUORUM_LOSS": "It had no majority for too long, and has halted. Run site.",
-    "reason=COMMANDED": "The cluster has drained it. " + FRESH,
-    "Node did not stop within": FRESH,
-    "OutOfMemoryError": startup.CAUSES["OutOfMemoryError"],
-    "FATAL": "Correct what this error names.",
-    **startup.CAUSES,
-}
-# If the journal has none of them.
-EXIT_CODES = {
-    2: "It was drained, had no majority for too long, or its gossip port is taken. Run site.",
-    65: CAUSES["refusing to start: config file"],
-    78: "The cluster knows its id from another process. " + FRESH,
 }
 
 
@@ -148,14 +119,7 @@ class Node:
         yield from secret_findings(config, own_ca, files)
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
-        found = [
-            *startup.of_placeholders(start, wanted),
-            *startup.of_release(start, wanted),
-            *startup.of_keys(wanted, CLOSE_API),
-            *startup.of_gossip(start, wanted),
-        ]
-        remedy = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)
-        return startup.in_order(start, found, startup.ended(start, wanted["node"], CAUSES, remedy))
+        return startup.check_start(start, wanted)
 
     def once_more(self, steps: Sequence[RollbackStep], used: Iterable[str]) -> list[RollbackStep]:
         """Give the steps fresh ids. Three members found the cluster, and the others join it.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Did a node start with the configuration that it was given? What all generations check.
+"""Did a node start with the configuration that it was given?
 
 Pure functions. ``start``: what module _aether_service returned. ``wanted``, of which a missing or
 empty one is not checked:
@@ -16,7 +16,7 @@ empty one is not checked:
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import takewhile
 from typing import Any
 
@@ -26,31 +26,57 @@ from ..system.ports import GOSSIP_OFFSET
 Facts = Mapping[str, Any]
 Journal = Sequence[str]
 PLACEHOLDER = re.compile(r"^\s*([A-Za-z0-9_.-]+)\s*=.*?(\$\{[^}]*\})")
+GUARDED_PATH = "/api/v1/cluster/membership"  # a node answers it itself, and only with a key
+CLOSE_API = (
+    "Aether has one security mode for both ports. Set aether_app_access to api_key: routes that a"
+    " slice declares public still need no key."
+)
+PORT_TAKEN = (
+    "Another process uses that port. Find it with 'ss -lntup' on the host and stop it, or choose"
+    " another port."
+)
+FAILED = "Correct what this error names, or use another Aether version."
+FRESH = "Its launcher starts it again, under a fresh id."
 # Text in the journal of a process that has ended -> what to do. The first match counts.
 CAUSES = {
-    "Address already in use": "Another process uses that port. Find it with 'ss -lntup' on the host"
-    " and stop it, or choose another port.",
+    "was used before": "It has no admission adapter. Run status.",
+    "Unknown cloud provider": "The admission adapter is missing. Run the playbook again.",
+    "was refused by the cluster": FRESH,
+    "refusing to start: config file": "Correct aether_config.",
+    "FATAL: AETHER_CLUSTER_NAME": "Correct aether_cluster_name.",
+    "No cluster secret configured": "Set aether_cluster_secret.",
+    "is not writable": "Let aether_user write to the folder storage in aether_data_dir.",
+    "Refusing to start: JVM": "Install a newer Java, or add that option to aether_java_options.",
+    "SWIM failed to start on UDP port": PORT_TAKEN,
+    "reason=QUORUM_LOSS": "It had no majority for too long, and has halted. Run site.",
+    "reason=COMMANDED": "The cluster has drained it. " + FRESH,
+    "Node did not stop within": FRESH,
+    "OutOfMemoryError": "Raise aether_heap.",
+    "FATAL": "Correct what this error names.",
+    "Address already in use": PORT_TAKEN,
     "NumberFormatException": "A port in the arguments of the service is no number. Correct it.",
     "UnsupportedClassVersionError": "Java is too old for this Aether. Install a newer one, or set"
     " aether_java to it.",
     "Unable to access jarfile": "The JAR is missing. Install Aether again.",
-    "OutOfMemoryError": "Raise aether_heap.",
-    "Failed to start node": "Correct what this error names, or use another Aether version.",
-    "Exception in thread": "Correct what this error names, or use another Aether version.",
-    "Error: ": "Correct what this error names, or use another Aether version.",
+    "Failed to start node": FAILED,
+    "Exception in thread": FAILED,
+    "Error: ": FAILED,
 }
-CLOSE_API = (
-    'In its aether.toml, [app-http] needs enabled = true, and no security_mode = "none". Correct'
-    " it, then restart the node. Until then, close its management port for others."
-)
+# If the journal has none of them.
+EXIT_CODES = {
+    2: "It was drained, had no majority for too long, or its gossip port is taken. Run site.",
+    65: CAUSES["refusing to start: config file"],
+    78: "The cluster knows its id from another process. " + FRESH,
+}
 KEY_DEMANDED = (401, 403)
 
 
-def in_order(start: Facts, found: Iterable[Finding], end: Finding) -> list[Finding]:
-    """One finding for each code, the first to fix first. ``end``: if the node does not run."""
+def check_start(start: Facts, wanted: Facts) -> list[Finding]:
+    """Return what is wrong with a start, the first to fix first."""
+    of_files = [*_of_placeholders(start, wanted), *_of_release(start, wanted)]
     if not start["running"]:
-        found = [end, *(f for f in found if f.code in ("config_dropped", "wrong_release"))]
-    return list({finding.code: finding for finding in reversed(list(found))}.values())[::-1]
+        return [_ended(start, wanted["node"]), *of_files]
+    return [*of_files, *_of_keys(wanted), *_of_gossip(start, wanted)]
 
 
 def placeholders(text: str) -> list[str]:
@@ -78,10 +104,11 @@ def message_of(journal: Journal, line: str) -> str:
     return " ".join(part.strip(" |-") for part in (text, *more)).rstrip(".:")
 
 
-def ended(start: Facts, node: str, causes: Mapping[str, str], otherwise: str) -> Finding:
-    """``causes``: as CAUSES. ``otherwise``: what to do if the journal has none of them."""
+def _ended(start: Facts, node: str) -> Finding:
+    """Say why a process has ended, from its journal or else from its exit code."""
+    otherwise = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)
     journal = journal_of(start)
-    known = ((line, fix) for mark, fix in causes.items() for line in journal if mark in line)
+    known = ((line, fix) for mark, fix in CAUSES.items() for line in journal if mark in line)
     unknown = (journal[-1] if journal else "", otherwise)
     cause, remedy = next(known, unknown)
     text = "%s does not run after its start (exit code %s). Its journal says: %s. %s"
@@ -89,7 +116,7 @@ def ended(start: Facts, node: str, causes: Mapping[str, str], otherwise: str) ->
     return Finding("exited", text, evidence=cause)
 
 
-def of_placeholders(start: Facts, wanted: Facts) -> Iterator[Finding]:
+def _of_placeholders(start: Facts, wanted: Facts) -> Iterator[Finding]:
     unread = "; ".join(start.get("placeholders") or ())
     if unread:
         yield Finding(
@@ -101,7 +128,7 @@ def of_placeholders(start: Facts, wanted: Facts) -> Iterator[Finding]:
         )
 
 
-def of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:
+def _of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:
     journal = journal_of(start)
     runs, release = start.get("sha256") or "", (wanted.get("release") or "").lower()
     banner = wanted.get("banner") or ""
@@ -116,17 +143,17 @@ def of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:
         )
 
 
-def of_keys(wanted: Facts, remedy: str = CLOSE_API) -> Iterator[Finding]:
+def _of_keys(wanted: Facts) -> Iterator[Finding]:
     if wanted.get("open"):
         yield Finding(
             "api_open",
             "%s answers without an API key, though keys are configured. %s"
-            % (wanted["node"], remedy),
+            % (wanted["node"], CLOSE_API),
             evidence="a read without a key was answered",
         )
 
 
-def of_gossip(start: Facts, wanted: Facts) -> Iterator[Finding]:
+def _of_gossip(start: Facts, wanted: Facts) -> Iterator[Finding]:
     # The product does not log this (recording startup/swim-port-in-use). Only the host shows it.
     gossip = (start.get("ports") or {}).get("gossip") or {}
     if gossip.get("held_by") == "other":

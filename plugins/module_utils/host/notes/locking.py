@@ -73,6 +73,20 @@ def holder_of(record: Record, now: float) -> Data:
     return {**names, "left": round(max(0.0, record.get("until", 0.0) - now), 1)}
 
 
+def is_locked(path: str) -> bool:
+    """Tell whether a run that lives holds this host's lock. The keeper asks this, too."""
+    try:
+        with open(path, encoding="utf-8") as file:
+            touched = os.fstat(file.fileno()).st_mtime
+            lock = json.load(file)
+        # Runs of collection 0.8.0 and earlier have no heartbeat.
+        end = touched + lock["heartbeat"] if "heartbeat" in lock else lock["until"]
+        # Not for ever if the clock was ahead, and was set back.
+        return bool(end > time.time() > touched - 60)
+    except (OSError, ValueError, KeyError, TypeError, RecursionError):
+        return False
+
+
 @contextmanager
 def alone(path: str) -> Iterator[str]:
     """Keeps other modules on this host from reading and writing at the same time.

@@ -22,9 +22,9 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from ..config.sections import Database, settings_in
-from ..installed.booting import ask_at_once
 from ..system.machine import read_text
 from ..system.systemd import read_environment
+from ..system.threads import ask_at_once
 
 CLEARTEXT, MD5, SASL, SASL_CONTINUE = 3, 5, 10, 11
 DONE = (0, 12)  # steps that want no answer
