@@ -30,7 +30,6 @@ from .basics.names import LOOPBACK
 from .basics.option_names import naming
 from .operations.ending import end_with_reader
 from .operations.session import Session
-from .operations.session import Session as BaseSession
 
 # Their messages have the code of each reason.
 WITH_REASONS = ("bad_start", "capacity", "preflight", "quorum", "refused")
@@ -96,7 +95,7 @@ def run_operation(
     params: Options,
     check_mode: bool = False,
     progress: Callable[[str], None] | None = None,
-    around: Callable[[BaseSession], AbstractContextManager[object]] = nullcontext,
+    around: Callable[[Session], AbstractContextManager[object]] = nullcontext,
     **more: Any,
 ) -> Data:
     """The result of ``operation``; a failure has ``failed``, ``msg`` and ``failure``.
@@ -119,7 +118,7 @@ def run_operation(
         return _with_hint({**brief(shown(failure(error))), "failed": True}, session)
 
 
-def _with_hint(result: Data, session: BaseSession | None) -> Data:
+def _with_hint(result: Data, session: Session | None) -> Data:
     """Warn if all members refuse the connection: their packet filter looks just like that."""
     if session is None or not session.last.views:
         return result

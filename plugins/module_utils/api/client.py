@@ -196,7 +196,7 @@ class Client:
                 cluster_secret=previous_cluster_secret,
             )
         self._accesses = Accesses(plain_members, can_verify, self._previous is not None)
-        self._admin_key = admin_key(secret) if secret and not api_key else ""
+        self.sends_admin_key = bool(secret) and not api_key
         secrets = {"api_key": api_key, "previous_cluster_secret": previous_cluster_secret}
         self.cleaner = Cleaner.of_connection({**secrets, **tls})
         self._headers = {"Accept": "application/json", "Accept-Encoding": "identity"}
@@ -205,6 +205,8 @@ class Client:
                 text = "%s has a character that a header cannot have. Give only the key."
                 raise AetherError("bad_input", text % named("api_key"))
             self._headers["X-API-Key"] = api_key
+        elif secret:
+            self._headers["X-API-Key"] = admin_key(secret)
         self._connections: dict[str, Connections] = {}
         self._down: set[str] = set()  # URLs whose last request got no connection
         self._patience = Patience()
@@ -215,17 +217,6 @@ class Client:
             connection.close()
         if self._previous:
             self._previous.close()
-
-    def allow_admin_key(self) -> None:
-        """Send the key that follows from the secret, unless the user has given another one."""
-        if self._admin_key:
-            self._headers = {**self._headers, "X-API-Key": self._admin_key}
-        if self._previous:
-            self._previous.allow_admin_key()
-
-    @property
-    def sends_admin_key(self) -> bool:
-        return self._headers.get("X-API-Key") == self._admin_key
 
     def within(self, requests: float = 1.0) -> contextlib.AbstractContextManager[Deadline]:
         """All requests of this thread together take no longer than ``requests`` single ones."""

@@ -7,13 +7,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence, Set
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
-from ..basics.names import is_node_id
 from ..basics.option_names import named
 from ..cluster.model import Trouble
 
@@ -95,27 +94,6 @@ def parse_endpoints(texts: Sequence[str]) -> tuple[Endpoint, ...]:
         raise AetherError("no_hosts", text)
     _refuse_shared(found)
     return tuple(found)
-
-
-def named_by_hosts(endpoints: Sequence[Endpoint], ids: Set[str]) -> tuple[Endpoint, ...] | None:
-    """Give each endpoint without a name that of its host. ``ids``: those that are known to exist.
-
-    None if two get the same name, or if the nodes seem to have other ids than their hosts.
-    """
-    names = [endpoint.name or _name_of_host(endpoint, ids) for endpoint in endpoints]
-    guessed = set(names) - ids - {endpoint.name for endpoint in endpoints}
-    are_unique = all(map(is_node_id, names)) and len(set(names)) == len(names)
-    if not are_unique or (guessed and ids - set(names)):
-        return None
-    return tuple(Endpoint(endpoint.url, name) for endpoint, name in zip(endpoints, names))
-
-
-def _name_of_host(endpoint: Endpoint, ids: Set[str]) -> str:
-    """Return it without its domain, unless an id has that. Empty for an unknown IPv4 address."""
-    host = urlsplit(endpoint.url).hostname or ""
-    label = "" if host.replace(".", "").isdigit() else host.partition(".")[0]
-    spellings = {node.lower(): node for node in ids}
-    return spellings.get(host) or spellings.get(label, label)
 
 
 def _is_repeated(one: Endpoint, other: Endpoint) -> bool:

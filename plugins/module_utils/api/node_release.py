@@ -41,7 +41,6 @@ def shown_by(client: Client, endpoint: Endpoint) -> Release | None:
             return None
         if live.get("state") is None and live.get("ready") is None:
             return OF_APRIL
-        client.allow_admin_key()
         with suppress(EndpointTrouble):
             for path, name in STATUS_PATHS.items():
                 status = client.read(endpoint, path + node, accept=(200, 404), retries=0)

@@ -22,8 +22,7 @@ from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.connection import CONNECTION_SPEC
 from ..api.deadlines import leave, within
 from ..api.endpoints import parse_endpoints
-from ..api.management.api import Api
-from ..api.management.rc4_api import rc4
+from ..api.management.api import API, Api
 from ..api.node_release import refusal_of, releases_of
 from ..api.routing import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
@@ -35,6 +34,7 @@ from ..cluster.look import Look, separate_clusters
 from ..cluster.members.member_step import Graceful
 from ..cluster.model import ON_DUTY, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
+from ..saving.blueprint_files import noted_ids
 from .disks import Disks
 from .history import History
 
@@ -149,7 +149,7 @@ class Session:
 
     @property
     def dialect(self) -> Api:
-        return rc4
+        return API
 
     @property
     def slices(self) -> Any:
@@ -189,7 +189,12 @@ class Session:
         """
         members = [self.endpoint_of(view.id) for view in self.last.answering]
         told = self.dialect.all_slice_events(self.client, members)
-        return [*told, *(self.ask_witness(self.dialect.removals, blueprints) or ())]
+        return [*told, *(self.ask_witness(self._removals, blueprints) or ())]
+
+    def _removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
+        """Read why these blueprints are gone, and those whose files the cluster keeps."""
+        noted = noted_ids(self.dialect.overrides(client, endpoint))
+        return self.dialect.removals(client, endpoint, [*ids, *noted])
 
     def require(self, is_able: bool, lack: str) -> None:
         """Raise AetherError (``cannot``) unless the dialect is able. ``lack``: what it lacks."""

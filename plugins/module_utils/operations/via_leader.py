@@ -119,8 +119,7 @@ def key_refusals(role: str, session: Session) -> list[Finding]:
 
     A task asks once for each role, because Aether writes each denial into its audit log.
     """
-    can_tell = session.params.get("api_key") and session.dialect.SHOWS_STATE
-    if role == KEY_ROLES[0] or not can_tell:
+    if role == KEY_ROLES[0] or not session.params.get("api_key"):
         return []
     if role not in session.key_objections:
         _ask_for_role(session, role)

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from typing import Any
 
 from ...cluster.applications.migrations import FAILED, Schema
 from ...cluster.applications.needs import MemberSettings, Route, settings_in
+from ...cluster.applications.route_owners import routes_of_slices
 from ...cluster.applications.routes import MemberRoutes, RouteTable, route_name
+from ...cluster.model import ACTIVE
 from ..client import Client, Endpoint, Write
 from ..reading import (
     MOST_NODES,
@@ -20,7 +21,8 @@ from ..reading import (
     Fields,
     read,
 )
-from .events import Events
+from .blueprints import Blueprints
+from .own_answers import member_name, of_node
 from .settings import without_notes
 
 MISSING = re.compile(r"Config section not found: ([\w.-]+)")
@@ -28,17 +30,11 @@ MOST_ROUTES = 10_000
 MOST_EDGES = 10 * MOST_ROUTES
 
 
-class Applications(Events):
-    BLUEPRINT: str
-    CONFIG: str
-    ROUTES: str
-    SCHEMA: str
-    TOPOLOGY = ""  # empty if the API does not show which slice a route belongs to
-    HOLDS_SLICES = False  # a failed migration keeps the slices of its blueprint from starting
-
-    def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
-        """What the node at this endpoint says itself."""
-        return read(client, endpoint, path, **options)
+class Applications(Blueprints):
+    ROUTES = "/api/v1/nodes/routes"
+    SCHEMA = "/api/v1/schema"
+    TOPOLOGY = "/api/v1/slices/topology"
+    HOLDS_SLICES = True
 
     def configuration(self, client: Client, endpoint: Endpoint) -> dict[str, str]:
         """The values that a member shows. Raises EndpointTrouble."""
@@ -52,15 +48,16 @@ class Applications(Events):
 
     def served_routes(self, client: Client, endpoint: Endpoint) -> list[Route]:
         """The routes of all slices. Raises EndpointTrouble."""
-        entries = self._of_node(client, endpoint, self.ROUTES).objects("routes")
+        entries = of_node(client, endpoint, self.ROUTES).objects("routes")
         return [Route(e.text("method"), e.text("path"), e.text("security")) for e in entries]
 
     def route_table(self, client: Client, endpoint: Endpoint) -> RouteTable:
         """Read where this member forwards each route. Raises EndpointTrouble."""
         table = {}
-        for entry in self._of_node(client, endpoint, self.ROUTES).objects("routes", MOST_ROUTES):
+        for entry in of_node(client, endpoint, self.ROUTES).objects("routes", MOST_ROUTES):
             route = route_name(entry.text("method"), entry.text("path"))
-            table[route] = frozenset(entry.entries("nodes", NODE, MOST_NODES))
+            node_ids = entry.entries("nodes", NODE, MOST_NODES)
+            table[route] = frozenset(member_name(client, node_id) for node_id in node_ids)
         return table
 
     def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
@@ -69,12 +66,18 @@ class Applications(Events):
         entries = topology.objects("nodes", MOST_ROUTES)
         of_slices = _routes_of_slices(entries, topology.objects("edges", MOST_EDGES))
         table = self.route_table(client, endpoint)
+        hosts = {}
+        for entry in read(client, endpoint, self.SLICES).objects("slices"):
+            active = [one for one in entry.objects("instances") if one.text("state") == ACTIVE]
+            names = frozenset(member_name(client, one.node("nodeId")) for one in active)
+            hosts[entry.artifact("artifact")] = names
+        of_slices = routes_of_slices(of_slices, hosts, table)
         subscribers = _labels(entries, "TOPIC_SUB")
         return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
 
     def holding_schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """As ``schemas``, but without a request where no migration holds slices."""
-        return self.schemas(client, endpoint) if self.HOLDS_SLICES else {}
+        return self.schemas(client, endpoint)
 
     def entry_points(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
         """Count the routes and subscriptions of each slice that the member has loaded."""
@@ -108,7 +111,7 @@ class Applications(Events):
 
     def _held_by(self, schema: Fields) -> str:
         """The blueprint whose slices cannot start, because this migration has failed."""
-        is_held = self.HOLDS_SLICES and schema.text("status") == FAILED
+        is_held = schema.text("status") == FAILED
         return schema.sentence("owningBlueprint") if is_held else ""
 
     def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:

@@ -6,15 +6,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ...basics.errors import Data
 from ...basics.findings import Finding
 from ...basics.names import base
+from ...basics.times import utc
+from ...cluster.applications import predictions
 from ...cluster.applications.blueprints import Document, Floor
+from ...cluster.applications.failures import DELETED, FAILED, Event, short_reason
 from ...cluster.applications.needs import Manifest
+from ...cluster.applications.succession import as_running, superseded
 from ..client import Answer, Client, Endpoint, Write, refusal
 from ..reading import (
+    ARTIFACT,
     COUNT,
     FLAG,
     TEXT,
@@ -25,23 +30,25 @@ from ..reading import (
     known,
     read,
 )
+from .events import ANY_NODE, Events
+from .settings import Settings
 
+ANY_SLICE = "a slice"
+GIVEN_UP = ("FAILED", "ROLLED_BACK")
+LATEST = 2**33  # seconds since 1970 that a date can still show
 MOST_STREAMS = 20  # that a message names
 DEPLOYMENT_OVER = ("COMPLETED", "ROLLED_BACK", "FAILED")
 
 
-class Blueprints:
-    BLUEPRINT: str
-    BLUEPRINTS: str  # the list
-    SLICES: str
-    SCALE: str
-    DEPLOYMENTS: str
-    FLOOR = Floor()
-    OUTAGE_SECONDS = 0  # for which a replaced slice fails its requests; 0 without a measurement
+class Blueprints(Events, Settings):
+    BLUEPRINT = "/api/v1/blueprints"
+    SLICES = "/api/v1/slices"
+    # A minimum as high as the count would refuse every drain.
+    FLOOR = Floor(instances=3, minimum=2, holds_counts=False, counts_drift=True)
+    OUTAGE_SECONDS = 1  # for which a replaced slice fails its requests, as measured with test-echo
 
     def unloadable(self, manifests: Iterable[Manifest]) -> list[Finding]:
-        """Refuse slices whose format this release cannot load."""
-        return []
+        return list(predictions.unloadable(manifests))
 
     def conflicts(
         self,
@@ -49,11 +56,10 @@ class Blueprints:
         manifests: Mapping[str, Manifest],
         others: Iterable[Manifest] = (),
     ) -> list[Finding]:
-        """Refuse slices of a blueprint that do not fit together, or not to those of ``others``."""
-        return []
+        return list(predictions.conflicts(slices, manifests, others))
 
     def scale(self, artifact: str, instances: int) -> Write:
-        return "POST", self.SCALE, {"artifact": artifact, "instances": instances}
+        return "POST", "/api/v1/scale", {"artifact": artifact, "instances": instances}
 
     def apply(self, text: str) -> Write:
         """Of a blueprint in TOML. The cluster may still reject it later (docs/product-rc4.md 9)."""
@@ -112,9 +118,18 @@ class Blueprints:
 
     def former_ids(self, client: Client, endpoint: Endpoint, identity: str) -> list[str]:
         """Blueprints whose slices this one has taken over. Other reads leave them out."""
-        return []
+        listed = self._listed(client, endpoint)
+        found = self._superseded(client, endpoint, list(listed))
+        return sorted(former for former, successor in found.items() if successor == identity)
 
     def documents(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
+        """These blueprints, with the versions that run. Raises EndpointTrouble."""
+        found = self._documents(client, endpoint, ids)
+        slices = read(client, endpoint, self.SLICES).objects("slices") if found else []
+        listed = {entry.artifact("artifact"): entry.text("version") for entry in slices}
+        return as_running(found, [a for a, wanted in listed.items() if a.endswith(":" + wanted)])
+
+    def _documents(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
         """These blueprints, without those that were deleted just now. Raises EndpointTrouble."""
         found = []
         for shown in self._present(client, endpoint, ids):
@@ -123,6 +138,27 @@ class Blueprints:
             own = {s["artifact"]: s["instances"] or 0 for s in slices if s["artifact"] not in added}
             found.append(Document(shown["id"], own, added))
         return found
+
+    def removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
+        """Events get lost and expire. The status keeps a failure until the blueprint is deleted."""
+        listed = set(map(base, self._listed(client, endpoint))) if ids else set()
+        gone = sorted(identity for identity in set(ids) if base(identity) not in listed)
+        return [event for identity in gone for event in self._outcome(client, endpoint, identity)]
+
+    def _outcome(self, client: Client, endpoint: Endpoint, identity: str) -> list[Event]:
+        path = below(self.BLUEPRINT + "/status", identity)
+        status = known(client, endpoint, path, "Blueprint not found")
+        if status is None:
+            return [Event("", DELETED, identity)]
+        if status.text("overallStatus") not in GIVEN_UP:
+            return []
+        at = utc(min((status.whole("timestampMs") or 0) // 1000, LATEST))
+        reason = short_reason(status.text("cause"))
+        slices = status.entries("failingSlices", ARTIFACT)  # all of the blueprint
+        events = self.all_slice_events(client, [endpoint])
+        told = [e for e in events if e.artifact in slices and e.reason == reason]
+        instance = max(told).instance if told else (ANY_SLICE, ANY_NODE)
+        return [Event(at, FAILED, identity, *instance, reason)]
 
     def deployments(self, client: Client, endpoint: Endpoint) -> list[str]:
         """Those in progress, as words: ``canary of org.example:shop:2.0.0 (DEPLOYING)``."""
@@ -139,17 +175,32 @@ class Blueprints:
                 "strategy": entry.text("strategy").lower(),
                 "in_progress": entry.text("state").upper() not in DEPLOYMENT_OVER,
             }
-            for entry in read(client, endpoint, self.DEPLOYMENTS).objects("deployments")
+            for entry in read(client, endpoint, "/api/v1/deploy").objects("deployments")
         ]
 
     def _present(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> Entries:
         """These blueprints, without those that were deleted just now."""
         return list(filter(None, (self.blueprint(client, endpoint, identity) for identity in ids)))
 
-    def _sizes(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
+    def _listed(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
         """Blueprint -> how many slices it has."""
-        found = read(client, endpoint, self.BLUEPRINTS).objects("blueprints")
+        found = read(client, endpoint, self.BLUEPRINT).objects("blueprints")
         return {b.artifact("id"): b.count("sliceCount") for b in found}
+
+    def _sizes(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
+        """Without former versions, which stay listed and run nothing."""
+        listed = self._listed(client, endpoint)
+        former = self._superseded(client, endpoint, list(listed))
+        return {identity: size for identity, size in listed.items() if identity not in former}
+
+    def _superseded(self, client: Client, endpoint: Endpoint, ids: list[str]) -> dict[str, str]:
+        names = [base(identity) for identity in ids]
+        versions = [identity for identity in ids if names.count(base(identity)) > 1]
+        if not versions:
+            return {}
+        slices = read(client, endpoint, self.SLICES).objects("slices")
+        running = {entry.artifact("artifact") for entry in slices}
+        return superseded(self._documents(client, endpoint, versions), running)
 
     def _wanted_slices(
         self, client: Client, endpoint: Endpoint, sizes: Mapping[str, int], slices: list[Fields]

@@ -11,9 +11,19 @@ import time
 from collections import Counter
 from collections.abc import Mapping
 
+from ...basics.errors import Data
+from ...basics.names import is_artifact
 from ...cluster.load.counters import Calls, Counters
 from ..client import MAX_ANSWER, Client, Endpoint
-from ..reading import Fields, Form, read
+from ..reading import (
+    NUMBER,
+    Entries,
+    Fields,
+    Form,
+    read,
+)
+from ..untrusted import printable
+from .own_answers import STATUS, member_name, of_node, own_id
 
 NANOSECONDS = 1e9  # of a second
 MOST_METHODS = 10_000
@@ -24,14 +34,16 @@ COUNTER = Form("a counter", (int, float), lambda value: 0 <= value <= LARGEST_LO
 LONGEST_TEXT = 4 * MAX_ANSWER
 POOL = re.compile(rb"^jvm_memory_used_bytes\{([^}\n]*)\} (\S{1,40})", re.MULTILINE)
 FOR_NEW_OBJECTS = re.compile(rb"Eden|Young")
+EXECUTIONS = re.compile(r"exec\|([^|]+)\|([^|]+)\|(?:ok|defect)")
 
 Method = tuple[str, str]  # an artifact, and the name of one of its methods
 
 
 class CounterReads:
     HAS_COUNTERS = True
-    INVOCATIONS: str
-    PROMETHEUS: str
+    METRICS = "/api/v1/metrics"
+    INVOCATIONS = "/api/v1/invocations/metrics"
+    PROMETHEUS = "/api/v1/metrics/prometheus"
 
     def read_counters(self, client: Client, endpoint: Endpoint) -> Counters:
         """Read the member's own counters. Raises EndpointTrouble."""
@@ -49,9 +61,29 @@ class CounterReads:
             live_heap=_live_heap(text),
         )
 
-    def executions(self, client: Client, endpoint: Endpoint) -> Mapping[Method, int]:
-        """Read a second count of each method's calls, where the timed calls are not all."""
-        return {}
+    def executions(self, client: Client, endpoint: Endpoint) -> Counter[Method]:
+        """Only these counts have the local requests to a route with a parameter in its path."""
+        own = own_id(client, endpoint, retries=0)
+        values = read(client, endpoint, self.METRICS, retries=0).inner("load").inner(own)
+        counts: Counter[Method] = Counter()
+        for key in filter(None, map(EXECUTIONS.fullmatch, values.plain)):
+            if is_artifact(key[1]):
+                counts[key[1], key[2]] += int(values.need(key[0], COUNTER))
+        return counts
+
+    def read_load(self, client: Client, endpoint: Endpoint) -> Data:
+        """Read the member's own gauges: its host's load average, and its heap with garbage."""
+        node = of_node(client, endpoint, STATUS, retries=0).node("nodeId")
+        loads = read(client, endpoint, self.METRICS, retries=0).inner("load")
+        return _load(member_name(client, node), loads.inner(node))
+
+    def metrics(self, client: Client, endpoint: Endpoint) -> Entries:
+        """Read the gauges of all nodes."""
+        entries = []
+        for node_id, values in read(client, endpoint, self.METRICS).inner("load").each():
+            load = _load(member_name(client, printable(node_id)), values)
+            entries.append({**load, "heap_used": values.number("heap.used")})
+        return entries
 
 
 def calls_by_slice(invocations: Fields, executions: Mapping[Method, int]) -> dict[str, Calls]:
@@ -96,3 +128,9 @@ def _number(word: bytes) -> float | None:
     except ValueError:
         return None
     return value if COUNTER.fits(value) else None
+
+
+def _load(node: str, values: Fields) -> Data:
+    """Cpu and heap as parts of 1, the largest heap in bytes."""
+    load = values.pick(NUMBER, cpu="cpu.usage", heap="heap.usage", heap_max="heap.max")
+    return {"node": node, **load}

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from contextlib import suppress
 
-from ...basics.times import utc
+from ...basics.times import seconds_of, utc
 from ...cluster.applications.failures import (
     APPLIED,
     AUTOSCALED,
@@ -26,23 +27,36 @@ from ..reading import (
     Fields,
     read_list,
 )
+from .own_answers import member_name
 
 # Seconds back, if all events are more than the client takes: a failure has a stack trace.
 RECENT = 1800
+EVENTS = "/api/v1/events"
+MOST_EVENTS = 10_000
+SECONDS = len("2026-01-31T12:00:00")
+COUNTER_BITS = 16  # of an event's time, below the milliseconds
+ANY_NODE = "a-member"
 
 
 class Events:
-    EVENTS: str
-    HAS_ONE_LOG = False  # else each member has only its own events
-
     def events(self, client: Client, endpoint: Endpoint) -> Entries:
         return [event.shown() for event in self._events(client, endpoint)]
 
     def _events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
-        return read_list(client, endpoint, self.EVENTS + (since and "?since=" + since))
+        """With a ``timestamp``, and the member's name in ``details``, as operations read them."""
+        after = since and "?sinceSeq=%d" % (seconds_of(since[:SECONDS] + "Z") * 1000)
+        found = read_list(client, endpoint, EVENTS + after, MOST_EVENTS)
+        for event in found:
+            milliseconds = int(event.inner("at").number("packed") or 0) >> COUNTER_BITS
+            second = utc(milliseconds // 1000).rstrip("Z")
+            event.plain["timestamp"] = "%s.%03dZ" % (second, milliseconds % 1000)
+            details = event.inner("details")
+            if details.text("nodeId"):
+                details.plain["nodeId"] = member_name(client, details.node("nodeId"))
+        return [event for event in found if event.text("timestamp") > since]
 
     def slice_events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Event]:
-        """The events of one member. Raises EndpointTrouble, also for an API without events.
+        """The events about slices. Raises EndpointTrouble.
 
         ``since``: the time of an event; only later ones are read.
         """
@@ -61,26 +75,22 @@ class Events:
             return self._events(client, endpoint, utc(time.time() - RECENT)), True
 
     def all_slice_events(self, client: Client, endpoints: Sequence[Endpoint]) -> list[Event]:
-        """The events of all members that tell theirs, as ``failures`` needs them."""
-
-        def ask(endpoint: Endpoint) -> list[Event]:
-            try:
+        """Ask the first of these members that answers. All have the same log."""
+        for endpoint in endpoints:
+            with suppress(EndpointTrouble):
                 return self.slice_events(client, endpoint)
-            except EndpointTrouble:
-                return []
-
-        return [event for told in client.ask_all(ask, endpoints) for event in told]
+        return []
 
     def operator_warnings(self, client: Client, endpoint: Endpoint) -> list[OperatorWarning]:
         """Read the warnings of all members, the oldest first. Raises EndpointTrouble."""
-        return []
-
-    def removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
-        """Why blueprints are gone, where the events may not tell. ``ids``: that were there."""
-        return []
+        events, _is_shortened = self._recent_events(client, endpoint)
+        return [_warning(event) for event in events if event.text("type") == "OPERATOR_WARNING"]
 
     def _event(self, event: Fields, details: Fields) -> Event:
-        at, kind = event.text("timestamp"), event.text("type")
+        """A failure shows only its artifact. Without a node, it is that of any."""
+        details = Fields({"nodeId": ANY_NODE, **details.plain}, details.source, details.field)
+        at = event.text("timestamp")
+        kind = event.text("type")
         if kind in (APPLIED, DELETED):
             name = "artifactCoords" if kind == APPLIED else "artifactId"
             return Event(at, kind, blueprint=details.artifact(name))
@@ -95,3 +105,15 @@ def _matters(event: Fields) -> bool:
     """The leader also calls it scaling when it starts a missing instance. That has a trigger."""
     kind = event.text("type")
     return kind in KINDS or kind in AUTOSCALED and not event.inner("details").text("trigger")
+
+
+def _warning(event: Fields) -> OperatorWarning:
+    details = event.inner("details")
+    return OperatorWarning(
+        code=details.sentence("code"),
+        subject=details.sentence("subject"),
+        member=details.text("nodeId"),
+        node_id=event.inner("at").inner("nodeId").text("id"),
+        summary=event.sentence("summary"),
+        is_critical=event.text("severity") == "CRITICAL",
+    )

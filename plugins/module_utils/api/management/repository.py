@@ -28,12 +28,14 @@ class Repository:
         return re.findall(r"[a-z]+", read(client, endpoint, self.CONFIG).text("slice.repositories"))
 
     def needs_disks(self, places: list[str]) -> bool:
-        """Whether members that show these repositories are known to need JARs on their disks."""
-        return places[:1] != ["builtin"]
+        """The API does not show aether.toml."""
+        return False
 
     def upload_obstacle(self, artifact: str, overwrites: bool) -> str:
         """Say why the cluster's own repository would refuse a JAR. Empty if it takes it."""
-        return ""
+        if artifact.endswith("-SNAPSHOT"):
+            return "takes no SNAPSHOT"
+        return "has other content under this version, and cannot overwrite it" if overwrites else ""
 
     def stored(self, client: Client, endpoint: Endpoint, artifact: str) -> Data | None:
         """An artifact in the cluster's repository. None if it is not there."""

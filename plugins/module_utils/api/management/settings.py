@@ -14,22 +14,23 @@ from ..reading import (
     Fields,
     below,
     read,
+    read_list,
 )
 from ..untrusted import printable
 
 # The leader adds such an override for each slice that becomes active.
 OWN_NOTE = "scaling-cooldown/"
-# The thresholds of an empty cluster (recording 3-ready).
+# The thresholds of an empty cluster.
 DEFAULT_THRESHOLDS = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.7, 0.85)}
 
 
 class Settings:
-    THRESHOLDS: str
-    LEVELS: str
-    CONFIG: str
-    NODE_CONFIG: str  # overrides for one node
-    UNSET_NOTE = ""  # begins the names of the notes of operations/state/unset_overrides.py
-    HAS_NODE_OVERRIDES = True  # they last, and can be read
+    THRESHOLDS = "/api/v1/thresholds"
+    LEVELS = "/api/v1/logging/levels"
+    CONFIG = "/api/v1/config"
+    NODE_CONFIG = "/api/v1/config/nodes"  # overrides for one node
+    UNSET_NOTE = "aether-unset."  # begins the notes of operations/state/unset_overrides.py
+    HAS_NODE_OVERRIDES = False
 
     def change_nothing(self) -> Write:
         """The members must agree on it like on any other write."""
@@ -61,7 +62,7 @@ class Settings:
     def overrides(self, client: Client, endpoint: Endpoint) -> dict[str, str | None]:
         """Configuration overrides, key -> value, None if it is hidden.
 
-        Without those of the product itself (docs/product.md 6).
+        Without those of the product itself.
         """
         found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
         values = {key: found.exact(key) for key in found.names()}
@@ -84,8 +85,13 @@ class Settings:
 
     def alert_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
         """Metric -> (warning, critical)."""
-        found = read(client, endpoint, self.THRESHOLDS).each()
-        return {m: (v.need("warning", NUMBER), v.need("critical", NUMBER)) for m, v in found}
+        return {
+            level.exact("metric"): (
+                level.need("warning", NUMBER),
+                level.need("critical", NUMBER),
+            )
+            for level in read_list(client, endpoint, self.THRESHOLDS)
+        }
 
     def state_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
         """Read the ``alert_levels`` that are part of the cluster's state."""
