@@ -33,7 +33,6 @@ options:
     default: 5
 extends_documentation_fragment:
   - pragmatica.aether.connection
-  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

@@ -11,7 +11,6 @@ short_description: Private - compare the members' states, and a saved one
 description:
   - Asks every member, also without a majority. If members disagree, the largest group that agrees counts. Members that show no state do not count.
   - Changes nothing, neither in the cluster nor on disk. M(pragmatica.aether.aether_state) saves and restores the state.
-  - Does not work with O(api=runbook), which shows no blueprints.
 options:
   path:
     description: A directory with a saved state, where the task runs, to compare with.

@@ -15,7 +15,6 @@ description:
   - An override takes precedence over the configuration file. A slice reads most values only once,
     when it is loaded, so a running instance may keep the old value.
   - Without O(config) and O(logging), the task lists the settings and changes nothing.
-  - The module does not work with O(api=runbook), because that API has no settings.
 options:
   config:
     description:
@@ -32,9 +31,8 @@ options:
     default: {}
   node:
     description:
-      - The id of the one node that O(config) applies to. By default, it applies to all nodes.
-      - This is refused on 1.0.0-rc4, where such an override is lost when the node's process ends.
-        Set C(aether_host_config) for that host instead.
+      - The task refuses this option, because Aether loses an override for one node when the node's
+        process ends. Set C(aether_host_config) for that host instead.
     type: str
   allow_starting:
     description: >-
@@ -92,7 +90,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -122,8 +120,7 @@ failure:
   sample: {kind: bad_input, findings: ["'a b' is no name of a setting."]}
 settings:
   description:
-    - C(config) and C(logging) as they are now, or in check mode would be. With O(node), those of
-      that node.
+    - C(config) and C(logging) as they are now, or in check mode would be.
     - The value is null where the cluster hides it.
   returned: when the members were asked
   type: dict

@@ -21,7 +21,8 @@ description:
     therefore either complete, or does not exist.
   - O(state=restored) sends only what the cluster lacks. If the cluster has something newer, the
     task refuses, and lists it.
-  - The module does not work with O(api=runbook), because that API shows no blueprints.
+  - Of a state that was saved from the April builds, only the settings are restored. The task warns,
+    and names the applications that must be rebuilt.
 options:
   path:
     description: The directory of this saved state, on the machine where the task runs.
@@ -129,7 +130,6 @@ seealso:
     description: Set configuration overrides and logging levels.
 extends_documentation_fragment:
   - pragmatica.aether.connection
-  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
@@ -164,7 +164,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -185,7 +185,7 @@ waited:
   returned: when the members were asked
   type: dict
 failure:
-  description: For branching on a failure, C(kind), which is C(bad_input), C(cannot), C(no_member_answers), C(refused), C(other_state), C(newer_state),
+  description: For branching on a failure, C(kind), which is C(bad_input), C(no_member_answers), C(refused), C(other_state), C(newer_state),
     C(incomplete), C(unwritable), C(write_failed), C(not_settled), C(differs) or C(late_change), and what belongs to it.
   returned: on failure
   type: dict
@@ -203,7 +203,7 @@ state:
   returned: when the members were asked
   type: dict
   sample:
-    blueprints: [{id: "org.example:shop:1.0.0", slices: [{artifact: "org.example:cart:1.0.0", instances: 2, minimum: 1}], dependencies: [], further: []}]
+    blueprints: [{id: "org.example:shop:1.0.0", slices: [{artifact: "org.example:cart:1.0.0", instances: 3, minimum: 2}], dependencies: [], further: []}]
     counts: {"org.example:cart:1.0.0": 3}
     thresholds: {cpu.usage: {warning: 0.6, critical: 0.9}}
     levels: {}

@@ -13,9 +13,6 @@ description:
   - Sets the levels of a metric at which Aether itself raises an alert, and waits until every member
     in sync shows them. If the cluster already has these levels, the task changes nothing.
   - The task refuses a warning level above the critical level, although Aether would accept it.
-  - Aether 1.0.0-alpha and the April candidate check their thresholds only while a dashboard is
-    open. For alerts at any time, use the playbook C(monitoring).
-  - The module does not work with O(api=runbook), because that API has no thresholds.
 options:
   metric:
     description: The metric, for example V(cpu.usage).
@@ -89,7 +86,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -110,7 +107,7 @@ waited:
   returned: when the members were asked
   type: dict
 failure:
-  description: For branching on a failure, C(kind), which is C(bad_input), C(refused), C(write_failed), C(not_shown), C(no_member_answers) or C(cannot),
+  description: For branching on a failure, C(kind), which is C(bad_input), C(refused), C(write_failed), C(not_shown) or C(no_member_answers),
     and what belongs to it.
   returned: on failure
   type: dict

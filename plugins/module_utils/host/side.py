@@ -15,7 +15,9 @@ from typing import Any
 
 from ..basics.errors import Data
 from ..basics.files import read_json
+from ..basics.release import refusal
 from .installed.ownership import inside
+from .jars.node_jar import of_jar
 from .notes import notes
 from .notes.standby import PROOF, read_note
 from .preflight.listening import open_port
@@ -40,6 +42,7 @@ def inspect(module: Any) -> Data:
         "proof": read_json(os.path.join(given["install_dir"], PROOF)),
         "runs": runs,
         "is_installed": os.path.exists(unit_path),
+        "unsupported": refusal("has", of_jar(given["install_dir"] + "/current/aether-node.jar")),
         "foreign": foreign(unit_path, unit["FragmentPath"], given["config_dir"] + "/aether.toml"),
         "has_saved_applications": bool(inside(given["state_dir"], "*/blueprints/*")),
         "busy_ports": list(_busy_ports(given, runs)),

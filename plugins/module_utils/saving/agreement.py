@@ -53,7 +53,7 @@ def agreement(
     any case. ``healthy``: members whose own configuration overrides count; without any, all.
     ``needed``: how many of them are a majority.
 
-    Members that show nothing are out of sync (docs/product.md 2). They only count if a majority of
+    Members that show nothing are out of sync. They only count if a majority of
     healthy members shows nothing: the survivor of a lost majority may still show configuration
     overrides. Those may rightly differ, so they make no groups.
     """

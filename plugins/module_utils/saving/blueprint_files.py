@@ -11,7 +11,6 @@ import json
 import math
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import replace
 
 from ..basics.names import base
 from ..basics.text_files import toml
@@ -61,7 +60,7 @@ def noted_ids(overrides: Mapping[str, str | None]) -> list[str]:
 
 
 def as_written(overrides: Mapping[str, str | None], identity: str) -> dict[str, Slice]:
-    """Return a blueprint's slices as its kept file has them. Repairs change what the API shows."""
+    """Return a blueprint's slices as its kept file has them."""
     file = from_note(overrides.get(note_of(identity)))
     return {entry.artifact: entry for entry in file.slices} if file else {}
 
@@ -74,34 +73,6 @@ def held_slices(overrides: Mapping[str, str | None]) -> dict[str, int]:
         for artifact, entry in as_written(overrides, identity).items()
         if entry.is_held
     }
-
-
-def with_held_up_to(state: State, most: int, holds_counts: bool = True) -> State:
-    """Fit the held slices of a state to another cluster.
-
-    ``most``: its members, or 0 for any. Without ``holds_counts``, they get their own minimums.
-    """
-    held = held_slices(state.overrides)
-
-    def fitted(part: Part) -> Part:
-        if part.artifact not in held:
-            return part
-        own = held[part.artifact]
-        count = min(part.instances, max(most, own)) if most else part.instances
-        minimum = part.minimum if holds_counts else own
-        return Part(part.artifact, count, minimum and min(count, minimum))
-
-    blueprints = []
-    overrides = dict(state.overrides)
-    for kept in state.blueprints:
-        parts = tuple(map(fitted, kept.slices))
-        blueprints.append(replace(kept, slices=parts))
-        changed = set(parts).difference(kept.slices)
-        if changed and (file := from_note(overrides.get(note_of(kept.id)))):
-            counts = {part.artifact: part.instances for part in changed}
-            minimums = {part.artifact: part.minimum or 0 for part in changed}
-            overrides[note_of(kept.id)] = as_note(with_counts(file, counts, minimums).text)
-    return replace(state, blueprints=tuple(blueprints), overrides=overrides)
 
 
 def after_rollbacks(
@@ -125,8 +96,7 @@ def fits(file: Blueprint, blueprint: Kept) -> bool:
 def whole_file(state: State, blueprint: Kept) -> str:
     """Find the file that was applied. Empty if it is unknown, or of an earlier version.
 
-    It gets the numbers that the cluster has by now: a repair applies a blueprint again with the
-    wanted instances, and the autoscaler may lower a minimum (docs/product.md 6).
+    It gets the numbers that the cluster has by now: scaling changes counts and minimums.
     """
     found = from_note(state.overrides.get(note_of(blueprint.id)))
     if found is None or {s.artifact for s in found.slices} != blueprint.own:

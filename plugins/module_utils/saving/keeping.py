@@ -20,6 +20,7 @@ from ..basics.times import seconds_of, utc
 from ..cluster.applications.failures import Event
 from ..cluster.look import Look
 from .ancestry import has_all_of, lineage_of
+from .april import restorable_part
 from .choice import Choice, choose
 from .difference import difference
 from .lineage import Copy, Lineage, Version
@@ -71,7 +72,7 @@ class Seen:
 
     ``state``: what a majority of members in sync shows, and for how many seconds (``quiet``).
     ``active``: artifacts with an active instance. ``events``: of all members. ``uptimes``: of the
-    healthy ones. ``is_locked``: a playbook runs. ``lowered``: slices that a drain has lowered.
+    healthy ones. ``is_locked``: a playbook runs. ``capped``: see ``capped_slices``.
     """
 
     state: State
@@ -81,7 +82,7 @@ class Seen:
     quiet: float
     defaults: Thresholds
     is_locked: bool = False
-    lowered: Collection[str] = ()
+    capped: Collection[str] = ()
 
 
 @dataclass(frozen=True)
@@ -140,9 +141,9 @@ def consider(seen: Seen, shelf: Any, keepers: Keepers, clock: float, at: float) 
     shelf.removals = removed
     shown = wanted(seen.state, saved, seen.active, removed.by_product)
     now = shown
-    if not _is_saved_by_another(shown, keepers):  # this host may have missed the end of a drain
+    if not _is_saved_by_another(shown, keepers):  # this host may have missed the end of an outage
         are_moving = seen.is_locked and seen.quiet < COUNTS_REST
-        now = with_saved_counts(shown, saved, seen.lowered, are_moving)
+        now = with_saved_counts(shown, saved, seen.capped, are_moving)
     shelf.holds_back_counts = now != shown
 
     choice = choose(keepers)
@@ -211,7 +212,7 @@ def _after_absence(now: State, seen: Seen, keepers: Keepers) -> Decision | None:
         # One host's word must not keep a cluster empty.
         is_credible = len(others) > 1 or now.anything(seen.defaults)
         return Decision(SAVE, SAVED_ELSEWHERE) if is_credible else None
-    # This host may have joined after a drain was noted.
+    # This host may have joined after the counts were lowered.
     has_temporary_counts = any(keepers.told[member].holds_back_counts for member in others)
     if seen.quiet < TURN or seen.is_locked or has_temporary_counts:
         return _wait_for_save(others[0])
@@ -313,7 +314,7 @@ def _lacks_parts(now: State, back: Any, seen: Seen) -> bool:
 
     A pause that cannot be restored must not keep every later state from being saved.
     """
-    found = difference(back.state, now, seen.defaults, back.lost)
+    found = difference(restorable_part(back), now, seen.defaults, back.lost)
     return bool((found.without_pauses() if seen.quiet >= TURN else found).missing)
 
 

@@ -44,6 +44,7 @@ PART = ".part"
 MANIFEST_FORM = {
     "cluster": str,
     "at": str,
+    "api": (str,),
     "endpoints": [str],
     "ids": ([str],),
     "voters": ([str],),  # the ids, in the first release
@@ -59,12 +60,14 @@ class Saved:
     """A saved state. The number of its version is 0 if no keeper has saved it.
 
     ``left_out``: names of what could not be saved, without their kinds: see ``lost``.
+    ``api``: that of the cluster from which it was saved.
     """
 
     version: Version
     state: State
     left_out: tuple[str, ...] = ()
     path: str = ""
+    api: str = ""
 
     @property
     def lost(self) -> set[tuple[str, str]]:
@@ -161,7 +164,7 @@ def read(path: str, with_checksums: bool = True) -> Saved:
     except (OSError, ValueError) as error:
         raise _incomplete(path, error) from None
     version = Version(about.get("number") or 0, about["at"], about.get("digest") or "")
-    return Saved(version, state, tuple(about["left_out"]), path)
+    return Saved(version, state, tuple(about["left_out"]), path, about.get("api") or "")
 
 
 def _refuse_folder_of_states(path: str) -> None:

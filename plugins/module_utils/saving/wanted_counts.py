@@ -6,77 +6,66 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from dataclasses import replace
 
 from ..basics.errors import Data
 from ..basics.text_files import toml
-from ..cluster.applications.blueprints import Floor
+from ..cluster.applications.blueprints import FEWEST_INSTANCES
 from ..cluster.look import Look
-from . import stored
 from .blueprint_files import from_note, note_of
 from .state import State, declared_counts
 
 
-def lowered_slices(drain_notes: Iterable[str]) -> frozenset[str]:
-    """Name the slices that a drain has lowered. The note of one that has ended names none."""
-    slices: set[str] = set()
-    for note in stored.parse_each(drain_notes):
-        if stored.fits(note, {"restore": {str: {}}}):
-            slices.update(note["restore"])
-    return frozenset(slices)
-
-
-def capped_slices(look: Look, floor: Floor) -> frozenset[str]:
+def capped_slices(look: Look) -> frozenset[str]:
     """Name the slices that the autoscaler may have lowered because a member is away.
 
     It cuts each count that it touches down to the live members (docs/product-rc4.md 9).
     """
     live = len(look.layout.on_duty)
-    if not floor.counts_drift or live >= look.witness.cluster_size:
+    if live >= look.witness.cluster_size:
         return frozenset()
     return frozenset(artifact for artifact, count in look.layout.targets.items() if count == live)
 
 
-def with_wanted_counts(shown: State, look: Look, floor: Floor) -> State:
+def with_wanted_counts(shown: State, look: Look) -> State:
     """Give capped slices the counts of their blueprints, as far as the cluster has seats."""
     if not shown.counts:
         return shown
     counts = dict(shown.counts)
     declared = declared_counts(shown)
-    for artifact in capped_slices(look, floor) & declared.keys() & counts.keys():
+    for artifact in capped_slices(look) & declared.keys() & counts.keys():
         wanted = min(declared[artifact], look.witness.cluster_size)
         counts[artifact] = max(counts[artifact], wanted)
-    return with_lowest_counts(replace(shown, counts=counts), floor)
+    return with_lowest_counts(replace(shown, counts=counts))
 
 
-def with_lowest_counts(state: State, floor: Floor) -> State:
+def with_lowest_counts(state: State) -> State:
     """Raise the counts that no request may ask for, and that only the autoscaler sets."""
-    if not (state.counts and floor.counts_drift):
+    if not state.counts:
         return state
     parts = (part for blueprint in state.blueprints for part in blueprint.slices)
     minimums = {part.artifact: part.own_minimum or 0 for part in parts}
     counts = {
-        artifact: count and max(count, floor.instances, minimums.get(artifact, 0))
+        artifact: count and max(count, FEWEST_INSTANCES, minimums.get(artifact, 0))
         for artifact, count in state.counts.items()
     }
     return replace(state, counts=counts)
 
 
 def with_saved_counts(
-    shown: State, saved: State, lowered: Collection[str], are_moving: bool
+    shown: State, saved: State, capped: Collection[str], are_moving: bool
 ) -> State:
     """Give the slices their saved counts and minimums, where the shown ones are temporary.
 
-    ``lowered``: see ``lowered_slices`` and ``capped_slices``. ``are_moving``: a playbook may
-    change any count again.
+    ``capped``: see ``capped_slices``. ``are_moving``: a playbook may change any count again.
     """
     if shown.counts is None or saved.counts is None:
         return shown
     temporary = {
         artifact
         for artifact in shown.counts.keys() & saved.counts.keys()
-        if are_moving or (artifact in lowered and shown.counts[artifact] <= saved.counts[artifact])
+        if are_moving or (artifact in capped and shown.counts[artifact] <= saved.counts[artifact])
     }
     counts = {**shown.counts, **{artifact: saved.counts[artifact] for artifact in temporary}}
     blueprints = {blueprint.id: blueprint for blueprint in shown.blueprints}
@@ -87,7 +76,7 @@ def with_saved_counts(
             continue
         changed = {part.artifact for part in set(now.slices) ^ set(before.slices)}
         note = note_of(before.id)
-        is_same_file = sections_of(overrides.get(note)) == sections_of(saved.overrides.get(note))
+        is_same_file = _sections_of(overrides.get(note)) == _sections_of(saved.overrides.get(note))
         # A blueprint and its kept file must have the same numbers, so both go back or neither.
         if changed <= temporary and is_same_file:
             blueprints[before.id] = before
@@ -97,7 +86,7 @@ def with_saved_counts(
     return replace(shown, blueprints=tuple(blueprints.values()), counts=counts, overrides=overrides)
 
 
-def sections_of(note: str | None) -> Data:
+def _sections_of(note: str | None) -> Data:
     """Return a kept file without its numbers. Empty if it has nothing but slices."""
     file = from_note(note)
     if not (file and file.more):

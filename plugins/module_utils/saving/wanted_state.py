@@ -9,7 +9,6 @@
 * It is wanted when each of its slices has run. Until then the former version is.
 * It is not wanted any more when people have deleted it. The product also removes blueprints, of
   which a slice cannot start (docs/product-rc4.md 9). Nobody wanted that.
-* The copy that serves during a deployment is not wanted.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..basics.names import STAND_IN_SUFFIX, base, version_of
+from ..basics.names import base, version_of
 from ..cluster.applications.failures import DELETED, FAILED, Event
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
@@ -82,8 +81,7 @@ def wanted(
     # One blueprint of each application: tools that make an id for each version may leave more.
     for blueprint in sorted(shown.blueprints, key=_release, reverse=True):
         is_newest = not any(is_version_of(blueprint, newer) for newer in running)
-        is_stand_in = _is_new_stand_in(blueprint, shown, saved)
-        if is_newest and not is_stand_in and has_run(blueprint, saved, active):
+        if is_newest and has_run(blueprint, saved, active):
             running.append(blueprint)
     present = {b.id for b in shown.blueprints}
     former = [
@@ -118,51 +116,10 @@ def wanted(
     )
 
 
-def idle_stand_ins(shown: State, saved: State, active: Collection[str] | None) -> list[Kept]:
-    """Find the unsaved copies that a deployment has made of applications that run themselves.
-
-    ``active``: artifacts with an active instance. None if no member can tell.
-    """
-    runs = [b for b in shown.blueprints if active is None or b.own <= set(active)]
-    running = replace(shown, blueprints=tuple(runs))
-    unsaved = [b for b in shown.blueprints if b.id not in {kept.id for kept in saved.blueprints}]
-    return [blueprint for blueprint in unsaved if _is_new_stand_in(blueprint, running, State())]
-
-
-def without_blueprints(state: State, blueprints: Collection[Kept]) -> State:
-    """Take these blueprints out of a state, with the counts of their slices and their files."""
-    slices = {artifact for blueprint in blueprints for artifact in blueprint.own}
-    notes = {note_of(blueprint.id) for blueprint in blueprints}
-    counts = {a: count for a, count in (state.counts or {}).items() if a not in slices}
-    return replace(
-        state,
-        blueprints=tuple(kept for kept in state.blueprints if kept not in blueprints),
-        counts=None if state.counts is None else counts,
-        overrides={key: value for key, value in state.overrides.items() if key not in notes},
-    )
-
-
 def has_run(blueprint: Kept, saved: State, active: Collection[str]) -> bool:
     own = blueprint.own
     return own <= set(active) or any(
         b.id == blueprint.id and b.own == own for b in saved.blueprints
-    )
-
-
-def _is_new_stand_in(blueprint: Kept, shown: State, saved: State) -> bool:
-    """Tell whether a blueprint is the copy of another application, and is not saved yet.
-
-    Earlier keepers have saved such copies. Without it, the restore of their state would never end.
-    """
-    names = {base(name) for name in (blueprint.id, *blueprint.own)}
-    if not all(name.endswith(STAND_IN_SUFFIX) for name in names):
-        return False
-    if any(other.id == blueprint.id for other in saved.blueprints):
-        return False
-    return any(
-        base(name) + STAND_IN_SUFFIX in names
-        for other in (*shown.blueprints, *saved.blueprints)
-        for name in (other.id, *other.own)
     )
 
 

@@ -21,7 +21,6 @@ from ...module_utils.host.states.state_folder import checked_folder
 from ...module_utils.host.system.systemd import PLAIN
 from ..collection_version import collection_version
 from ..hosts.disks import jar_folder_of
-from ..inventory.app_access import allows_open_routes
 from ..inventory.cluster import Member
 from ..inventory.paths import ROOT
 from ..inventory.variables import Variables, value_of
@@ -40,12 +39,11 @@ def toml_reader() -> dict[str, str]:
     return {f"tomli/{path.name}": path.read_text(encoding="utf-8") for path in sources}
 
 
-def options_of(cluster: Sequence[Member], api: str) -> Data:
+def options_of(cluster: Sequence[Member], api: str = "") -> Data:
     """How the program reaches the members. ``cluster``: the members, from the inventory."""
     return {
         "endpoints": [member["endpoint"] for member in cluster],
         "members": [member["id"] for member in cluster],
-        "api": api,
     }
 
 
@@ -61,13 +59,11 @@ def keeper_files(
     ``former_ports``: of members that have yet to restart with another management port.
     ``plain_members``: those that have yet to restart with TLS.
     """
-    connection = options_of(cluster, value_of("aether_api", variables))
+    connection = options_of(cluster)
     if former_ports:
         connection["former_ports"] = dict(former_ports)
     if plain_members:
         connection["plain_members"] = list(plain_members)
-    if allows_open_routes(variables):
-        connection["allow_open_routes"] = True
 
     def of(name: str) -> Any:
         return value_of("aether_" + name, variables)
@@ -83,7 +79,6 @@ def keeper_files(
         "folder": folder,
         "copy": "" if hidden_copy else copy,
         "jars": jar_folder_of(variables),
-        "data": of("data_dir"),
         "user": of("user"),
         "restore": of("restore") == "auto",
         "versions": of("keeper_versions"),
@@ -92,7 +87,6 @@ def keeper_files(
         "lock": of("lock_path"),
         "service": node,
         "node_run": "/run/systemd/units/invocation:%s.service" % node,
-        "start_environment": "/run/%s/start.env" % node,
         "listen": of("keeper_listen"),
         "port": of("keeper_port"),
         "options": connection,
@@ -114,7 +108,6 @@ def keeper_files(
         copy_path=config["copy"] if copy.startswith("/") else "",
         needs_copy_link=hidden_copy.startswith("/"),
         needs_config_dir=needs_config_dir,
-        node_stop_timeout=of("stop_timeout"),
     )
     return [
         {"path": program, "archive": pack(program_files(KEEPER)), "exclusive": True},

@@ -14,7 +14,6 @@ from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.generations.session import Session
 from ...module_utils.host.installed.running import text_of
 from ...module_utils.host.installed.written_files import unpacked
 from ...module_utils.host.notes.maintenance import MARK
@@ -50,9 +49,8 @@ def keeper_service(
     if peers:
         members = [member for member in members if member["id"] in peers]
     own = next((member for member in members if member["host"] == variables.host), None)
-    apis = [variables.get("aether_api") or "auto", run.plan.api]
     service = value_of("aether_keeper_service_name", variables)
-    if not (own and value_of("aether_keeper", variables) and shows_state(apis)):
+    if not (own and value_of("aether_keeper", variables)):
         purge = own is None and bool(variables.get("aether_purge"))  # the saved states stay
         if before_change or not (purge or may_have_keeper(run)):
             return None
@@ -138,7 +136,7 @@ def _is_installed(file: Data, description: str) -> bool:
 
 def shows_state(apis: Sequence[str]) -> bool:
     """Whether each of these values of the option ``api`` lets a keeper save the state."""
-    return all(Session.with_api(api).api.SHOWS_STATE for api in apis)
+    return True
 
 
 def may_have_keeper(run: RunState) -> bool:

@@ -12,7 +12,6 @@ from dataclasses import asdict, replace
 from typing import NamedTuple
 
 from ...module_utils.basics.errors import AetherError, Data
-from ...module_utils.basics.release import RC4
 from ...module_utils.cluster.members.host import Host
 from ...module_utils.cluster.members.refusals import found
 from ...module_utils.host.states.state_reports import slices_in
@@ -96,7 +95,7 @@ def on_request(states: HostStates, _run: RunState, variables: Variables) -> Data
 
 
 def before_backup(states: HostStates, run: RunState, variables: Variables) -> Data:
-    """Refuse the backup of an empty cluster. On the April builds, only if it has lost its state."""
+    """Refuse the backup of an empty cluster."""
     if "nothing" in (variables.get("aether_state_allow") or ()):
         return asdict(Restoring())
     if interrupted := interrupted_run(states.hosts):
@@ -107,7 +106,7 @@ def before_backup(states: HostStates, run: RunState, variables: Variables) -> Da
     if restoring.is_failure(lost, running=(), has_chosen=False):
         lines = [*states.lines_about_loss(lost), "The cluster is empty, so nothing was saved."]
         raise AetherError("lost_state", "\n".join(lines))
-    if is_working and run.own.shown_state.get("api") == RC4:
+    if is_working:
         raise AetherError(
             "nothing",
             "The cluster has no application, so nothing was saved. To save it all the same, add"

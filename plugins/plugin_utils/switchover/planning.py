@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import asdict, replace
 from functools import cached_property
 
@@ -24,7 +24,7 @@ from ...module_utils.cluster.members.client_changes import balancer_lines, key_l
 from ...module_utils.cluster.switchover import stages, steps
 from ...module_utils.cluster.switchover.checks import (
     ACCEPTABLE,
-    left_on_rc4,
+    left_on_source,
     obstacles,
     side_effects,
 )
@@ -35,22 +35,17 @@ from ...module_utils.cluster.switchover.plan import (
     plan_switchover,
 )
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
-from ...module_utils.generations.nodes import api_of
-from ...module_utils.generations.session import Session
 from ...module_utils.host.config.node import Membership
 from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
-from ...module_utils.saving.agreement import node_of
 from ..hosts.facts import wrong_settings
 from ..hosts.inventory_jar import jar_checksum
-from ..inventory.app_access import allows_open_routes, is_public
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
 from ..inventory.window import window
 from ..plain import plain
-from ..render import generations
 from ..run_state import HostResults
 from .applications import Applications
 from .exporters import why_unwatched
@@ -93,11 +88,8 @@ class Planner:
         blueprint = groups.option("aether_blueprint")
         return Applications(
             self.state,
-            source_generation=_generation(groups.nodes(groups.source)),
-            target_generation=_generation(groups.nodes(groups.target)),
             blueprint=blueprint or "",
             jar_folders=groups.option("aether_jars") or (),
-            public_nodes=[node.host for node in groups.nodes(groups.target) if is_public(node)],
         )
 
     @cached_property
@@ -115,8 +107,6 @@ class Planner:
         """The refusals and the warnings that the deployment would only find on a built target."""
         findings = self._applications.findings() if self._applications else ()
         allowed = set(self.groups.option("aether_deploy_allow"))
-        if any(map(allows_open_routes, self.groups.nodes(self.groups.target))):
-            allowed.add("open_route")
         return refusals_and_warnings(findings, allowed)
 
     @cached_property
@@ -138,29 +128,18 @@ class Planner:
         """Find out why the target's nodes could not start, or would not take the state."""
         nodes = self.groups.nodes(self.target.group)
         names = [member["id"] for member in members_of(nodes)]
-        generation = _generation(nodes)
         for node in nodes:
             jar = [value_of(f"aether_{name}", node) for name in ("jar", "jar_url", "jar_sha256")]
             if not node.get("aether_release"):
                 jar_checksum(*jar)  # refuses a JAR that cannot be used
-            if generation:  # that of a download is only known later
-                for sentence in wrong_settings(node, generation, Membership(names)):
-                    yield Finding("configuration", sentence)
+            for sentence in wrong_settings(node, RC4, Membership(names)):
+                yield Finding("configuration", sentence)
             databases = HostResults(node).database_check
             for sentence in databases.get("refused", ()):
                 yield Finding("database", sentence)
             for sentence in databases.get("short", ()):
                 yield Finding("database_connections", f"Both clusters run at once. {sentence}")
-        api = Session.with_api(api_of(generation, value_of("aether_api", nodes[0]))).api
-        yield from not_restorable(state.state, api)
-        for member, key in map(node_of, state.state.overrides):
-            if member and member not in names and api.HAS_NODE_OVERRIDES:
-                yield Finding(
-                    "node_override",
-                    f"The configuration override {printable(key)} is only for {member}, which is"
-                    f" not in {self.target.group}. Put it into aether_host_config, and remove it"
-                    " with aether_settings.",
-                )
+        yield from not_restorable(state.state)
 
     def summary(self) -> list[str]:
         source, target = self.source, self.target
@@ -179,13 +158,12 @@ class Planner:
         if self.builds and any(host.is_installed for host in target.hosts):
             yield f"What {target.group} had before is discarded. Its saved states are set aside."
         if self.state:
-            yield from _side_effects(self.state, source.survey.generation == RC4)
+            yield from _side_effects(self.state)
             if self.state.left_out:
                 yield printable(f"Not copied, as allowed: {', '.join(self.state.left_out)}.")
         elif stages.OPEN in self.plan.stages:
             yield f"What streams and entities hold on {source.group} does not move."
-            if source.survey.generation == RC4:
-                yield from left_on_rc4()
+            yield from left_on_source()
         if self._applications:
             yield from self._applications.count_remarks(
                 self._ruled, len(target.hosts), target.group
@@ -277,11 +255,6 @@ def read_side(groups: Groups, group: str) -> Side:
     return Side(group, [_inspected(node) for node in nodes], Survey(**plain(survey)))
 
 
-def _generation(nodes: Sequence[HostVariables]) -> str:
-    """The generation of the JAR that the inventory names. Empty if it is not downloaded yet."""
-    return str(generations.of_inventory(nodes[0], []).get("generation", ""))
-
-
 def _inspected(node: HostVariables) -> SideHost:
     facts = plain(HostResults(node).side_facts)
     if not facts:
@@ -294,7 +267,7 @@ def _inspected(node: HostVariables) -> SideHost:
     return replace(side_host(node), **facts)
 
 
-def _side_effects(state: saved.Saved, is_rc4: bool) -> Iterator[str]:
+def _side_effects(state: saved.Saved) -> Iterator[str]:
     manifests = []
     unread = []
     for artifact in state.state.names():
@@ -302,4 +275,4 @@ def _side_effects(state: saved.Saved, is_rc4: bool) -> Iterator[str]:
             manifests.append(read_slice(state.jars[artifact]))
         except (KeyError, UnfitJar):
             unread.append(artifact)
-    return side_effects(manifests, unread, is_rc4)
+    return side_effects(manifests, unread)

@@ -8,7 +8,7 @@
 
 ``Keeper.tend`` has all that it does, in this order. Each job has a file in ``keeper``. Role
 aether_keeper copies module_utils beside this file, as ``aether``. ``saving/keeping.py`` decides
-when to save and to restore, and ``generations/upkeep.py`` what else a keeper does.
+when to save and to restore. A keeper never starts or stops its node: the launcher does that.
 """
 
 from __future__ import annotations
@@ -27,7 +27,6 @@ from aether.basics.errors import AetherError
 from aether.cluster.look import Look
 from aether.host.installed.booting import is_locked
 from aether.operations.session import Session
-from aether.operations.state.gathered import check
 from aether.saving.keepers import CONNECT_TIMEOUT
 from keeper.host import Host, log
 from keeper.other_site import OtherSite
@@ -57,11 +56,11 @@ class Keeper:
         self._is_locked = False
 
     def run(self, config_path: str, files: list[float]) -> None:
-        """Run until the keeper's own files change, or the node must restart.
+        """Run until the keeper's own files change.
 
         Then systemd starts the keeper again. ``files``: see own_files, from before the start.
         """
-        while not self.host.restarts and own_files(config_path) == files:
+        while own_files(config_path) == files:
             try:
                 self.round()
                 self.host.has_trouble = False
@@ -69,10 +68,10 @@ class Keeper:
                 kind = getattr(getattr(error, "trouble", error), "kind", "")
                 self.host.say(str(error))
                 self.host.has_trouble = kind not in OF_CLUSTER
-                self.host.close()  # the members may have another API now
+                self.host.close()
                 if kind in ("incomplete", "newer_release"):
                     self.host.shelf.forget()  # a file is damaged, or may be moved away
-            time.sleep(0 if self.host.restarts else INTERVAL)
+            time.sleep(INTERVAL)
 
     def round(self) -> bool:
         """Ask the own node whether anything has changed. Only then ask all members.
@@ -84,7 +83,6 @@ class Keeper:
             self.host.say(standby.sentence())
             return False
         session, now = self.host.to_read(), time.monotonic()
-        check(session)
         try:
             glance = session.ask(self.host.me, session.dialect.glance)
         except EndpointTrouble:
@@ -93,7 +91,7 @@ class Keeper:
         look_after = LOOK_EVERY if saved.is_shared and saved.is_final else LOOK_SOON
         was_locked = self._is_locked
         self._is_locked = is_locked(self.host.config.lock)
-        has_play_ended = was_locked and not self._is_locked  # repairs have waited for that
+        has_play_ended = was_locked and not self._is_locked  # a restore has waited for that
         if not (has_changed or has_play_ended) and now - self._looked < look_after:
             return True
         self._glanced = None
@@ -102,22 +100,22 @@ class Keeper:
         self.host.is_halted = all(v.trouble and v.trouble.kind == "down" for v in look.views)
         if not self.tend(session, look, has_changed):
             if not look.answering:
-                self.host.close()  # the members may come back with another API
+                self.host.close()  # the members may come back with another scheme or port
             return False
         self._glanced = glance
         return True
 
     def tend(self, session: Session, look: Look, has_changed: bool) -> bool:
         """Do all that the cluster needs now. Returns whether the state is saved."""
-        upkeep = self.host.upkeep_for(session, look)
-        if not upkeep.before_saving(session, look):
+        self.host.check_release(look)
+        if not look.holds("majority"):
+            self.host.say("Nothing is saved while the cluster has no majority. Run status.")
             return False
         if has_changed or self._must_read(look):
             if not self.saved_state.follow(session, look):
                 return False
             self._read = self._looked
         self.saved_state.confirm(look)
-        upkeep.after_saving(session, look)
         self.other_site.send(look)
         return True
 

@@ -43,10 +43,12 @@ def obstacles(
     """``ruled``: the slices whose counts the target's inventory sets, in any version."""
     for side in (source, target) if stages else ():
         for host in side.hosts:
+            if host.unsupported:
+                yield Finding("release", f"{host.name} {host.unsupported}")
             if host.foreign:
                 sentence = (
-                    f"{host.name} has a node that was installed by hand. Run adopt with"
-                    f" -e aether_group={side.group} first."
+                    f"{host.name} has a node that was installed by hand, which a switchover cannot"
+                    " start or stop. Remove it, or use other hosts."
                 )
                 yield Finding("not_switchable", sentence)
     if BUILD in stages or COMPARE in stages:
@@ -169,20 +171,14 @@ def _on_same_machine(host: SideHost, others: Sequence[SideHost]) -> list[SideHos
     return [other for other in others if other.address == host.address]
 
 
-def side_effects(
-    slices: Sequence[Manifest], unread: Sequence[str], is_rc4: bool = False
-) -> Iterator[str]:
+def side_effects(slices: Sequence[Manifest], unread: Sequence[str]) -> Iterator[str]:
     """Name what runs twice, and what does not move. ``unread``: slices without a readable JAR."""
     busy = [short(manifest.artifact) for manifest in slices if not manifest.only_answers]
     if busy:
-        names = ", ".join(busy)
-        if is_rc4:
-            yield (
-                "Subscriptions run on both clusters meanwhile, and scheduled tasks until those in"
-                f" standby are paused: {names}."
-            )
-        else:
-            yield f"Subscriptions run on both clusters meanwhile: {names}."
+        yield (
+            "Subscriptions run on both clusters meanwhile, and scheduled tasks until those in"
+            f" standby are paused: {', '.join(busy)}."
+        )
     in_memory = {
         f"{resource.section} of {short(manifest.artifact)}"
         for manifest in slices
@@ -198,12 +194,11 @@ def side_effects(
         )
     if not (busy or in_memory or unread):
         yield "No running slice declares scheduled tasks, streams or entities."
-    if is_rc4:
-        yield from left_on_rc4(slices, is_all=not unread)
+    yield from left_on_source(slices, is_all=not unread)
 
 
-def left_on_rc4(slices: Sequence[Manifest] = (), is_all: bool = False) -> Iterator[str]:
-    """Name what only a source of 1.0.0-rc4 holds. ``is_all``: it runs no other slices."""
+def left_on_source(slices: Sequence[Manifest] = (), is_all: bool = False) -> Iterator[str]:
+    """Name what only the source holds. ``is_all``: it runs no other slices."""
     topics = {handler.section for manifest in slices for handler in manifest.subscriptions}
     if topics or not is_all:
         names = f" Check: {', '.join(sorted(topics))}." if topics else ""

@@ -47,6 +47,7 @@ class SideHost:
     proof: Proof | None = None
     runs: bool = False
     is_installed: bool = False
+    unsupported: str = ""  # the refusal of its Aether version
     foreign: Sequence[str] = ()
     has_saved_applications: bool = False
     busy_ports: Sequence[int] = ()
@@ -67,7 +68,6 @@ class Survey:
     state: Fingerprint = field(default_factory=dict)
     balancers: Mapping[str, float] = field(default_factory=dict)  # name -> seconds between checks
     unfit_keepers: Sequence[str] = ()  # running members whose keeper is silent or too old
-    generation: str = ""
     data: Sequence[str] = ()  # its keyspaces, streams and topics
     open_routes: Sequence[str] | None = None  # without API keys: those that keys would close
 

@@ -9,33 +9,30 @@ from __future__ import annotations
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled
-from ..applications.configured import has_backup
 from ..session import Session
 from ..via_leader import able
 
 
+def wait_until_restored(session: Session, timeout: float) -> None:
+    """Wait until a new cluster has restored its backup, and takes writes. Raises AetherError."""
+
+    def takes_writes() -> Polled:
+        leader = session.endpoint_of(able(session)[0])
+        try:
+            session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
+        except EndpointTrouble as error:
+            if error.trouble.kind != "unauthorized":  # the next write reports such a key
+                return False, f"Aether restores its backup ({error})"
+        return True, "Aether has restored its backup"
+
+    waited = session.wait(takes_writes, timeout)
+    if not waited.met:
+        message = (
+            f"Nothing is restored yet: after {waited.seconds:.0f} s, {waited.last}. Run this"
+            " again, and it continues."
+        )
+        raise AetherError("not_settled", message, left=[])
+
+
 class Backup:
-    """See operations/generation.py."""
-
-    def is_enabled(self, session: Session) -> bool:
-        return has_backup(session)
-
-    def wait_until_restored(self, session: Session, timeout: float) -> None:
-        """A new cluster takes no writes until it has restored its backup. Raises AetherError."""
-
-        def takes_writes() -> Polled:
-            leader = session.endpoint_of(able(session)[0])
-            try:
-                session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
-            except EndpointTrouble as error:
-                if error.trouble.kind != "unauthorized":  # the next write reports such a key
-                    return False, f"Aether restores its backup ({error})"
-            return True, "Aether has restored its backup"
-
-        waited = session.wait(takes_writes, timeout)
-        if not waited.met:
-            message = (
-                f"Nothing is restored yet: after {waited.seconds:.0f} s, {waited.last}. Run this"
-                " again, and it continues."
-            )
-            raise AetherError("not_settled", message, left=[])
+    """Unused."""

@@ -40,19 +40,15 @@ def set_for_all(
     wanted: Shown,
     request: Callable[[str, Any], Write],
     described: Callable[[Shown], Shown],
-    node: str = "",
 ) -> Data:
-    """The result after all members in sync show ``wanted``, or only ``node``.
+    """The result after all members in sync show ``wanted``.
 
     ``read``: what a member shows. ``wanted``: None for a value that is to be removed. ``request``:
     sets one. ``described``: what the result tells of all values, without secrets.
-    Raises AetherError: ``refused``, ``write_failed``, ``not_shown``, ``no_member_answers``,
-    ``cannot``.
+    Raises AetherError: ``refused``, ``write_failed``, ``not_shown``, ``no_member_answers``.
     """
-    lack = "has no alert thresholds and no settings. Use aether_config instead."
-    session.require(session.dialect.SHOWS_STATE, lack)
     look = session.look()
-    members = [node] if node else able(session)
+    members = able(session)
     before = ask(session, read, members=members)
     changes = {name: value for name, value in wanted.items() if before.get(name) != value}
     after = {n: value for n, value in {**before, **changes}.items() if value is not None}
@@ -87,7 +83,7 @@ def set_for_all(
 
         def took_effect(name: str = name) -> bool:
             session.observe()
-            return not late([node or able(session)[0]], [name])
+            return not late(able(session)[:1], [name])
 
         write_through(session, request(name, value), name, took_effect)
     if session.check_mode:

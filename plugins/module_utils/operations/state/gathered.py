@@ -27,20 +27,19 @@ from ...basics.findings import Finding, about
 from ...basics.names import base
 from ...basics.option_names import named
 from ...basics.times import utc
-from ...cluster.applications import extra_instances
 from ...cluster.applications.blueprints import Blueprint, Document
 from ...cluster.applications.failures import removed_by_product
 from ...cluster.look import Look
 from ...cluster.report import columns
 from ...saving import saved, stored, tasks
 from ...saving.agreement import agreement, continued
-from ...saving.blueprint_files import after_rollbacks, from_note, note_of, text_of, whole_file
+from ...saving.blueprint_files import after_rollbacks, text_of, whole_file
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
 from ...saving.wanted_counts import with_wanted_counts
-from ...saving.wanted_state import idle_stand_ins, without_blueprints
 from ..applications.jars import LARGEST_DOWNLOAD, LARGEST_UPLOAD, Jars, sha1_of
+from ..applications.released import read_downgraded
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
 from .pauses import read_paused
@@ -52,13 +51,8 @@ SHOWN_PARTS = ("blueprints", "slices", "thresholds")  # the lines below the tabl
 ALLOWABLE = ("blueprint", "counts", "override", "artifact", "orphan", "dormant", "nothing")
 
 
-def check(session: Session, source: str = "") -> None:
-    """Raise AetherError if the API shows no state, or the source is no member."""
-    session.require(
-        session.dialect.SHOWS_STATE,
-        "shows no blueprints, thresholds or artifacts, so the state cannot be saved or restored. No"
-        " changes were made.",
-    )
+def check_source(session: Session, source: str) -> None:
+    """Raise AetherError if the member whose state is to count is none."""
     if source and session.members and source not in session.members:
         text = f"{named('source')} names {source}, which is not a member"
         raise AetherError("bad_input", f"{text} ({', '.join(session.members)}).")
@@ -70,7 +64,6 @@ class Gathered:
     ``before``: a saved state, whose artifacts are looked for, too. ``difference``: to that one.
     ``unreadable``: artifact -> error. ``removed``: sentences about blueprints that the product has
     removed. ``without_jar``: artifacts for which ``find_jars`` has found nothing.
-    ``stand_ins``: ids of the copies that serve during a deployment, which ``state`` leaves out.
     """
 
     def __init__(self, session: Session, look: Look):
@@ -78,7 +71,6 @@ class Gathered:
         self.defaults = DEFAULT_THRESHOLDS
         self.removed: list[str] = []
         self.without_jar: list[str] = []
-        self.stand_ins: list[str] = []
         self._jars: Jars | None = None
         self._hides_tasks = False
 
@@ -89,14 +81,12 @@ class Gathered:
         look: Look,
         source: str = "",
         before: Saved | None = None,
-        with_stand_ins: bool = False,
     ) -> Gathered:
-        """``with_stand_ins``: for a keeper, which decides about them by its own saved state."""
         gathered = cls(session, look)
-        gathered._ask_members(source, before, with_stand_ins)
+        gathered._ask_members(source, before)
         return gathered
 
-    def _ask_members(self, source: str, before: Saved | None, with_stand_ins: bool) -> None:
+    def _ask_members(self, source: str, before: Saved | None) -> None:
         session = self.session
         look = self.look
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
@@ -104,14 +94,12 @@ class Gathered:
         told = self.told if source else self._with_leaders_numbers()
         self.agreed = agreement(told, self.defaults, source, look.healthy, look.needed)
         self.agreed = replace(self.agreed, state=self._as_released(self.agreed.state))
-        if not with_stand_ins:
-            self._leave_out_stand_ins(before.state if before else State())
         former = before.state.artifacts if before else ()
         names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
         shown, self.unreadable = ask_each(session, self.agreed.members, questions)
         found = {name: (entry["sha1"], entry["size"]) for name, entry in shown.items() if entry}
-        wanted = with_wanted_counts(self.agreed.state, look, session.dialect.FLOOR)
+        wanted = with_wanted_counts(self.agreed.state, look)
         self.state = replace(wanted, artifacts=found)
         self.difference = Difference()
         if before:
@@ -119,26 +107,15 @@ class Gathered:
             now = self.since(before.state)
             self.difference = difference(before.state, now, self.defaults, before.lost | on_disks)
 
-    def without_drift(self, found: Difference) -> Difference:
-        """Return the part of a difference that the autoscaler cannot have caused."""
-        return found.without_counts() if self.session.dialect.FLOOR.counts_drift else found
-
     def changes_since_save(self) -> list[str]:
         """Say what people have changed since the state ``before`` was saved.
 
         A saved JAR that the cluster's repository does not show is no change: it may come from a
         disk that this task does not see, or the repository may not answer while a member is away.
         """
-        found = self.without_drift(self.difference)
+        found = self.difference.without_counts()
         missing = [step for step in found.missing if step.kind != "artifact"]
         return replace(found, missing=missing).sentences()
-
-    def _leave_out_stand_ins(self, before: State) -> None:
-        layout = self.look.layout
-        active = [a for a in layout.targets if layout.active(a)] if self.look.reliable else None
-        copies = idle_stand_ins(self.agreed.state, before, active)
-        self.stand_ins = [blueprint.id for blueprint in copies]
-        self.agreed = replace(self.agreed, state=without_blueprints(self.agreed.state, copies))
 
     def _with_leaders_numbers(self) -> Mapping[str, State]:
         """What each member shows. Where no majority agrees on the numbers, the leader's count."""
@@ -157,7 +134,7 @@ class Gathered:
         strangers = set(state.counts or ()) - set(state.names())
         if not strangers or not dormant(state) or not self.look.reliable:
             return state
-        replaced = self.session.generation.members.downgraded(self.session)
+        replaced = read_downgraded(self.session)
         names = {base(artifact) for artifact in replaced}
         counts = {a: n for a, n in (state.counts or {}).items() if base(a) not in names}
         parts = (part for blueprint in state.blueprints for part in blueprint.slices)
@@ -223,20 +200,17 @@ class Gathered:
         view = next(view for view in self.look.answering if view.endpoint == endpoint.url)
         shown = dialect.documents(client, endpoint, sorted(view.blueprints))
         levels = dialect.state_levels(client, endpoint).items()
-        # A member without a quorum keeps its slices, but hides them (recording failures).
+        # A member without a quorum keeps its slices, but hides them.
         is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
         paused = read_paused(self.session, client, endpoint) if view.targets else set()
         if paused is None:
             self._hides_tasks = True
-        overrides = as_state(self.session, dialect.overrides(client, endpoint))
+        overrides = as_state(dialect.overrides(client, endpoint))
         pauses = frozenset(paused or ()) - tasks.from_note(overrides)
         overrides.pop(tasks.STANDBY_NOTE, None)
-        extras = extra_instances.from_note(overrides, view.targets)
-        overrides.pop(extra_instances.NOTE, None)
-        wanted = extra_instances.wanted_counts(extras)
         return State(
-            tuple(_kept(_without_extras(d, wanted, overrides), view.minimums) for d in shown),
-            None if is_hidden else {**view.targets, **wanted},
+            tuple(_kept(d, view.minimums) for d in shown),
+            None if is_hidden else dict(view.targets),
             {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
             after_rollbacks(overrides, shown),
@@ -323,10 +297,6 @@ class Gathered:
             % (", ".join(other["members"]), "; ".join(other["difference"]))
             for other in self.agreed.others
         ]
-        others += [
-            f"{identity} is left out: it is a copy that only serves during a deployment."
-            for identity in self.stand_ins
-        ]
         if self._hides_tasks:
             others.append("The API does not list scheduled tasks, so their pauses are unknown.")
         return " ".join(filter(None, [text, *others, self.tie(), *self.removed]))
@@ -361,20 +331,6 @@ class Gathered:
             return node, quorum, "agreed", summary(state, SHOWN_PARTS)
         word = "another" if state.anything(self.defaults) else "nothing"
         return node, quorum, word, summary(state, SHOWN_PARTS)
-
-
-def _without_extras(
-    document: Document, wanted: Mapping[str, int], overrides: Mapping[str, str | None]
-) -> Document:
-    """Take out extra instances that a repair has written into a blueprint.
-
-    A file with further sections is only saved if it has the same counts, so those stay.
-    """
-    file = from_note(overrides.get(note_of(document.id))) if wanted else None
-    if file and file.more:
-        return document
-    slices = {a: min(count, wanted.get(a, count)) for a, count in document.slices.items()}
-    return replace(document, slices=slices)
 
 
 def _kept(document: Document, minimums: Mapping[str, int]) -> Kept:

@@ -11,38 +11,22 @@ set outlasts it, and an interrupted run leaves no pause that looks like theirs.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Protocol, cast, runtime_checkable
 
-from ...api.client import Client, Endpoint, Write
+from ...api.client import Client, Endpoint
 from ...saving.tasks import STANDBY_NOTE, Task, as_note, from_note
 from ..applications.released import write_note
 from ..session import Session
 from ..via_leader import ask, write_through
 
 
-@runtime_checkable
-class Scheduler(Protocol):
-    """The API of a generation whose scheduled tasks can be paused."""
-
-    def scheduled_tasks(self, client: Client, endpoint: Endpoint) -> Mapping[Task, bool] | None:
-        """Read each task, and whether it is paused. None if the release does not list them."""
-
-    def set_paused(self, task: Task, paused: bool) -> Write:
-        """Return the request that pauses or resumes a task."""
-
-
-def has_tasks(session: Session) -> bool:
-    return isinstance(session.dialect, Scheduler)
-
-
 def read_paused(session: Session, client: Client, endpoint: Endpoint) -> set[Task] | None:
     """Ask one member. None if it should list its tasks, and does not. Raises EndpointTrouble."""
-    tasks = _api(session).scheduled_tasks(client, endpoint) if has_tasks(session) else {}
+    tasks = session.dialect.scheduled_tasks(client, endpoint)
     return None if tasks is None else {task for task, is_paused in tasks.items() if is_paused}
 
 
 def read_tasks(session: Session) -> Mapping[Task, bool] | None:
-    return ask(session, _api(session).scheduled_tasks) if has_tasks(session) else {}
+    return ask(session, session.dialect.scheduled_tasks)
 
 
 def pause(session: Session, tasks: Collection[Task]) -> None:
@@ -75,10 +59,6 @@ def in_words(tasks: Collection[Task]) -> str:
     return ", ".join(sorted(task.in_words for task in tasks))
 
 
-def _api(session: Session) -> Scheduler:
-    return cast(Scheduler, session.dialect)
-
-
 def _set_paused(session: Session, tasks: Collection[Task], paused: bool) -> None:
     for task in sorted(tasks):
 
@@ -86,7 +66,7 @@ def _set_paused(session: Session, tasks: Collection[Task], paused: bool) -> None
             return (read_tasks(session) or {}).get(task) == paused
 
         why = f"{task.in_words} must be paused" if paused else f"{task.in_words} must run"
-        write_through(session, _api(session).set_paused(task, paused), why, took_effect)
+        write_through(session, session.dialect.set_paused(task, paused), why, took_effect)
 
 
 def _noted(session: Session) -> set[Task]:

@@ -26,8 +26,6 @@ NOT_SAVED = (
 
 def run(params: Options, session: Session) -> Data:
     """Wait until a keeper has found the cluster's state among its saved ones, or none can."""
-    if not session.dialect.SHOWS_STATE:
-        return {"changed": False}
     began = time.monotonic()
     savers: list[Report] = []
 

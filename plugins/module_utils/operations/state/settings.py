@@ -4,8 +4,7 @@
 
 """Module aether_settings: lists, sets and removes configuration overrides and logging levels.
 
-The product keeps both in the cluster. An override counts more than the configuration file, for all
-nodes or for one.
+The product keeps both in the cluster. An override counts more than the configuration file.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ from typing import Any
 
 from ...api.client import Client, Endpoint, Write
 from ...api.untrusted import printable
-from ...basics.errors import Data, Options
+from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...host.config.configuration import ACCESS, ACCESS_IN_FILE, is_hidden
 from ..session import Session
@@ -29,16 +28,18 @@ ARGUMENT_SPEC = {
 }
 LEVELS = "TRACE|DEBUG|INFO|WARN|ERROR|FATAL|OFF"
 VALID = re.compile(r"(config [\w$][\w.$:-]*=.+|logging [\w$][\w.$:-]*=(%s|None))" % LEVELS, re.S)
+FOR_ONE_NODE = (
+    "Aether keeps an override for one node only as long as its process, and does not show it. Put"
+    " it into aether_config of that host, and run rolling_restart."
+)
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``bad_input``, and those of set_for_all."""
-    wanted, dialect, node = _wanted(params, session), session.dialect, params["node"] or ""
-    lack = (
-        "keeps an override for one node only as long as its process, and does not show it. Put it"
-        " into aether_config of that host, and run rolling_restart."
-    )
-    session.require(dialect.keeps_overrides_for(node), lack)
+    """Raises AetherError: ``bad_input``, ``cannot``, and those of set_for_all."""
+    if params["node"]:
+        raise AetherError("cannot", FOR_ONE_NODE)
+    wanted = _wanted(params)
+    dialect = session.dialect
 
     def read(client: Client, member: Endpoint) -> Shown:
         config = dialect.overrides(client, member)
@@ -54,10 +55,10 @@ def run(params: Options, session: Session) -> Data:
         if kind == "logging":
             return dialect.set_level(name, value) if value else dialect.forget_level(name)
         if value:
-            return dialect.set_override(name, value, node)
-        return dialect.forget_override(name, node)
+            return dialect.set_override(name, value)
+        return dialect.forget_override(name)
 
-    return set_for_all(session, read, wanted, request, _described, node)
+    return set_for_all(session, read, wanted, request, _described)
 
 
 def _described(shown: Shown) -> Shown:
@@ -69,9 +70,9 @@ def _described(shown: Shown) -> Shown:
     return {"settings": settings}
 
 
-def _wanted(params: Options, session: Session) -> Shown:
+def _wanted(params: Options) -> Shown:
     """The wanted settings. Raises AetherError for wrong ones."""
-    node, members, wanted = params["node"], session.members, {}
+    wanted = {}
     for name, value in params["config"].items():
         text = str(value).lower() if isinstance(value, bool) else str(value)
         wanted["config %s" % name] = None if value is None else text
@@ -83,12 +84,10 @@ def _wanted(params: Options, session: Session) -> Shown:
         raise bad_input([ACCESS_IN_FILE])
     is_valid = all(VALID.fullmatch("%s=%s" % entry) for entry in wanted.items())
     has_many = any(isinstance(value, (dict, list)) for value in params["config"].values())
-    is_wrong_node = node and (params["logging"] or members and node not in members)
-    if not is_valid or has_many or is_wrong_node:
+    if not is_valid or has_many:
         text = (
             "'config' needs a single value for each name, as in app.greet.text: Hello, and"
-            " 'logging' one of %s. Null removes a setting. 'node' is one of the members (%s), and"
-            " only for 'config'."
+            " 'logging' one of %s. Null removes a setting."
         )
-        raise bad_input([text % (LEVELS, ", ".join(members))])
+        raise bad_input([text % LEVELS])
     return wanted

@@ -26,10 +26,10 @@ from ...basics.option_names import named
 from ...basics.options import options, required
 from ...basics.text_files import read_text
 from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
-from ...cluster.applications.blueprints import Blueprint, from_toml
-from ...cluster.applications.count_rule import CountRule
+from ...cluster.applications.blueprints import FEWEST_INSTANCES, Blueprint, from_toml
 from ...cluster.applications.needs import Manifest
-from ...cluster.applications.open_routes import opened_by_slices
+from ...cluster.applications.new_version import lost_messages
+from ...cluster.applications.predictions import unloadable
 from ...cluster.applications.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
 from ...cluster.applications.stored_limits import too_many_settings
 from ...cluster.look import Look
@@ -37,22 +37,20 @@ from ...cluster.members.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar
 from ...host.jars.slice_jar import read_slice
 from ...saving import restart_journal, saved
-from ...saving.agreement import node_of, of_silent
-from ...saving.blueprint_files import as_released, fits, held_slices, with_held_up_to
+from ...saving.april import applications_to_rebuild, restorable_part
+from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
-from ...saving.held_since import with_holds_of
 from ...saving.state import Kept, summary, with_counts_up_to
 from ...saving.tasks import Task
 from ...saving.wanted_counts import with_lowest_counts
-from ..applications.count_plan import count_members, plan_counts
+from ..applications.configured import has_backup
 from ..applications.jars import Jars, unlisted_members
-from ..best_effort import best_effort
-from ..route_security import CONSENT_SPEC, public_members, to_protect
-from ..routes import read_routing
+from ..routes import check_routes, read_routing
 from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
-from .gathered import ALLOWABLE, Gathered, check, store
+from .backup import wait_until_restored
+from .gathered import ALLOWABLE, Gathered, check_source, store
 from .restorable import lost_overrides, too_few_instances
 from .unset_overrides import note_unset, set_unset
 
@@ -65,7 +63,6 @@ ARGUMENT_SPEC: Data = {
     **options("path", blueprint_files=[], copy=""),
     **options(cluster="aether", source="", packed=False, since=0.0, timeout=60.0, stable_for=0.5),
     **options(overwrite=False, allow_starting=False, keep_newer=False, max_instances=0),
-    **CONSENT_SPEC,
 }
 SHOWS_AFTER = 10.0  # seconds
 VARIABLES = {
@@ -76,7 +73,7 @@ VARIABLES = {
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``bad_input``, ``cannot``, ``no_member_answers``, ``refused``,
+    """Raises AetherError: ``bad_input``, ``no_member_answers``, ``refused``,
     ``incomplete``, ``unwritable``, ``write_failed``, ``not_settled``, ``differs``.
     """
     path, state = os.path.abspath(os.path.expanduser(params["path"])), params["state"]
@@ -84,22 +81,22 @@ def run(params: Options, session: Session) -> Data:
         return full_restart.fetch(session, params["copy"], path)
     if state == "noted":
         return full_restart.note(session, path, params["phase"], params["source"])
-    check(session, params["source"])
+    check_source(session, params["source"])
     if state == "saved":
         return save(path, params, session)
     restore = Restore(saved.read(path), params, session)
     restore.compare(session.look())
     with failing_with(restore.result):
         outcome = restore.carry_out()
-        remarks = [*restore.gaps, *restore.slices.finish(), *restore.hold_counts()]
-        return restore.result(" ".join([outcome, *remarks]))
+        check_routes(session)
+        return restore.result(" ".join([outcome, *restore.gaps]))
 
 
 # --- save
 
 
 def save(path: str, params: Options, session: Session) -> Data:
-    files = _read_files(params["blueprint_files"], session.dialect.FLOOR.instances)
+    files = _read_files(params["blueprint_files"])
     before = saved.read(path) if os.path.isdir(path) else None
     now = Gathered.read(session, session.look(), params["source"], before)
     now.find_removed()
@@ -134,22 +131,7 @@ def save(path: str, params: Options, session: Session) -> Data:
     done = _marked(result(text, changed=True), missing, now.why_without_jar())
     if params["packed"]:
         done["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
-    return _with_lowered_counts(done, session)
-
-
-def _with_lowered_counts(result: Data, session: Session) -> Data:
-    """Add a warning if the saved counts are those of a drain."""
-    lowered = []
-    with suppress(AetherError):  # status names a note that cannot be read
-        lowered = session.generation.members.lowered_counts(session)
-    if not lowered:
-        return result
-    warning = (
-        "A change is under way, so this backup has temporary instance counts. Save again when it"
-        f" has ended. {' '.join(lowered)}"
-    )
-    warnings = [*result.get("warnings", ()), warning]
-    return {**result, "msg": f"{result['msg']} {warning}", "warnings": warnings}
+    return done
 
 
 def _marked(result: Data, missing: Sequence[str], why: str) -> Data:
@@ -161,12 +143,12 @@ def _marked(result: Data, missing: Sequence[str], why: str) -> Data:
     return {**result, "missing_jars": list(missing)}
 
 
-def _read_files(paths: Sequence[str], instances: int) -> list[Blueprint]:
+def _read_files(paths: Sequence[str]) -> list[Blueprint]:
     """The blueprints that the user gives. Raises AetherError with all findings."""
     given, findings = [], []
     for path in paths:
         try:
-            blueprint, wrong, _remarks = from_toml(read_text(path), instances)
+            blueprint, wrong, _remarks = from_toml(read_text(path), FEWEST_INSTANCES)
         except AetherError as error:
             blueprint, wrong = None, [error.message]
         findings += ["'%s': %s" % (path, sentence) for sentence in wrong]
@@ -202,7 +184,8 @@ class Restore:
     """``saved``: the state to restore. ``now``: that of the cluster. ``done``: what was sent.
 
     ``replaces``: whether newer state of the cluster is replaced. That needs ``overwrite``.
-    ``of_nodes``: overrides for single nodes that this release of Aether cannot keep.
+    ``of_nodes``: overrides for single nodes, which Aether cannot keep.
+    ``to_rebuild``: applications whose slices it cannot load.
     """
 
     now: Gathered
@@ -210,13 +193,14 @@ class Restore:
     def __init__(self, found: saved.Saved, params: Options, session: Session):
         self.session, self.params = session, params
         most = max(0, params["max_instances"])
-        fitted = with_held_up_to(found.state, most, session.dialect.FLOOR.holds_counts)
-        fitted = with_counts_up_to(fitted, most) if most else fitted
-        found = replace(found, state=with_lowest_counts(fitted, session.dialect.FLOOR))
+        state = restorable_part(found)
+        state = with_counts_up_to(state, most) if most else state
+        self.of_nodes = sorted(lost_overrides(found.state))
+        self.to_rebuild = applications_to_rebuild(found)
         # What the user gives is not lost.
-        lost = tuple(name for name in found.left_out if name not in params["overrides"])
-        self.of_nodes = sorted(lost_overrides(found.state, session.dialect))
-        self.saved = replace(found, left_out=(*lost, *self.of_nodes))
+        lost = [name for name in found.left_out if name not in params["overrides"]]
+        left_out = (*lost, *self.of_nodes)
+        self.saved = replace(found, state=with_lowest_counts(state), left_out=left_out)
         self.replaces = not params["keep_newer"]
         self.done: dict[str, Step] = {}  # by its reason
         self.applied: set[str] = set()  # slices
@@ -225,29 +209,10 @@ class Restore:
         self.downtime: float | None = None
         self.waited = Waited()
         self.gaps: list[str] = []  # what check mode says about lost messages
-        self.slices = session.slices.restoration(self.saved)
 
     def compare(self, look: Look) -> Difference:
         self.now = Gathered.read(self.session, look, before=self.saved)
-        held = with_holds_of(self.now.state, self.saved.state)
-        if held != self.saved.state:
-            self.saved = replace(self.saved, state=held)
-            self.now = Gathered.read(self.session, look, before=self.saved)
         return self.now.difference.without_pauses()
-
-    def hold_counts(self) -> list[str]:
-        """Make the restored counts minimums, if they were none at the save. Returns remarks.
-
-        A keeper's restore must equal its saved state, and the copy of a switchover its source.
-        """
-        session = self.session
-        if session.check_mode or session.watches or self.params["max_instances"] or not self.done:
-            return []
-        with best_effort(session, "keep the autoscaler from lowering the restored counts"):
-            plan = plan_counts(session, CountRule(), count_members(session.observe()))
-            remarks, warnings = session.slices.hold_counts(plan.counts)
-            return [*remarks, *warnings]
-        return []
 
     def carry_out(self) -> str:
         """Returns what was done, as sentences."""
@@ -258,14 +223,14 @@ class Restore:
         if self.session.check_mode:
             self.done.update({step.why: step for step in self.unpaused.values()})
             head = "Would be restored:" if self.done else f"Nothing differs from {path}."
-            return "\n".join([head, *overview(self.done.values())])
+            return "\n".join([head, *overview(self.done.values()), *self._about_rebuilding()])
         left = self.compare(self.session.last)
-        # The product may carry out a blueprint once more, after the numbers (docs/product.md 6).
+        # The product may carry out a blueprint once more, after the numbers.
         if {step.kind for step in left.steps(self.replaces)} == {"count"} and self.applied:
             self.put_back(left.steps(self.replaces))
             left = self.compare(self.session.last)
         gone = absent(self.saved.state, self.now.state)
-        if gone or self.now.without_drift(left).steps(self.replaces):
+        if gone or left.without_counts().steps(self.replaces):
             differs = left.sentences() or ["blueprint %s: none" % name for name in gone]
             text = "Everything was sent, but the cluster still differs from %s: %s."
             text = text % (path, "; ".join(differs))
@@ -282,7 +247,7 @@ class Restore:
         if self.lacking:
             lacks = "; ".join(self.lacking)
             yield f"Warning: each slice has its minimum, but {lacks}. status shows what is left."
-        else:
+        elif not self.to_rebuild:
             yield "Every slice is active."
         if self.downtime:
             end = "the restore ended" if self.lacking else "every slice was active"
@@ -306,6 +271,16 @@ class Restore:
                 f"Not restored, because it is for one node: {', '.join(self.of_nodes)}."
                 " Put it into its aether_config."
             )
+        yield from self._about_rebuilding()
+
+    def _about_rebuilding(self) -> list[str]:
+        if not self.to_rebuild:
+            return []
+        sentence = (
+            "Not restored, because Aether 1.0.0-rc4 cannot load slices of the April builds:"
+            f" {', '.join(self.to_rebuild)}. Rebuild these applications, and run deploy."
+        )
+        return [printable(sentence)]
 
     def settle_secret_overrides(self) -> None:
         """Set those that an earlier restore has left out, and note those that this one does."""
@@ -316,11 +291,11 @@ class Restore:
         note_unset(self.session, lost.difference(self.of_nodes))
 
     def put_back(self, steps: Sequence[Step]) -> None:
-        for together in self.slices.rounds(steps):
-            for step in together:
-                self.send(step)
-            if not self.session.check_mode:
-                self.wait_until_active()
+        """Send all steps together, so that all slices start at once."""
+        for step in steps:
+            self.send(step)
+        if not self.session.check_mode:
+            self.wait_until_active()
 
     def wait_for_backup(self) -> None:
         """With ``[backup]`` the product restores first, and takes no writes until then.
@@ -329,14 +304,13 @@ class Restore:
         Not every task can read whether the section is there, so each one waits for writes.
         """
         session = self.session
-        backup = session.generation.backup
-        if not (backup and session.last.reliable):
+        if not session.last.reliable:
             return
-        if backup.is_enabled(session):
+        if has_backup(session):
             self.replaces = self.replaces and self.params["overwrite"]
         if session.check_mode:
             return
-        backup.wait_until_restored(session, self.params["timeout"])
+        wait_until_restored(session, self.params["timeout"])
         self.compare(session.look())
 
     def result(self, text: str = "") -> Data:
@@ -347,6 +321,7 @@ class Restore:
             restored=list(self.done),
             saved={"summary": summary(self.saved.state), "at": self.saved.version.at},
             downtime_seconds=self.downtime,
+            **({"warnings": self._about_rebuilding()} if self.to_rebuild else {}),
         )
 
     def plan(self) -> list[Step]:
@@ -354,7 +329,7 @@ class Restore:
         difference, params = self.now.difference.without_pauses(), self.params
         self.unpaused = {s.value: s for s in self.now.difference.missing if s.kind == "pause"}
         if not params["overwrite"]:  # a count that has drifted stays, and refuses nothing
-            difference = replace(difference, newer=self.now.without_drift(difference).newer)
+            difference = replace(difference, newer=difference.without_counts().newer)
         newer = [step.why for step in difference.newer]
         if newer and self.replaces and not params["overwrite"]:
             text = (
@@ -366,18 +341,12 @@ class Restore:
         steps = difference.steps(self.replaces)
         if not steps:
             return []
-        # Members that do not answer yet find their own overrides when they start.
-        for key, value in of_silent(self.saved.state.overrides, self.now.told).items():
-            if node_of(key)[0] in self.session.members and key not in self.saved.left_out:
-                why = "configuration override %s: its node does not answer" % printable(key)
-                steps.insert(0, Step("override", key, value, why))
         blueprints = [step.value for step in steps if step.kind == "blueprint"]
         slices = {artifact for blueprint in blueprints for artifact in blueprint.artifacts}
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
         refusals += self._too_few_instances(blueprints)
-        refusals += self.session.dialect.unloadable(m for _name, m in self._manifests(slices))
-        refusals += self._opened_routes(slices)
+        refusals += unloadable(self._manifests(slices))
         refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
@@ -398,29 +367,17 @@ class Restore:
     def _too_few_instances(self, blueprints: Sequence[Kept]) -> list[Finding]:
         """Of the blueprints to apply, if the cluster refuses one of them, too."""
         dialect = self.session.dialect
-        found = too_few_instances(replace(self.saved.state, blueprints=tuple(blueprints)), dialect)
+        found = too_few_instances(replace(self.saved.state, blueprints=tuple(blueprints)))
         texts = (self.saved.text(blueprint.id) for blueprint in blueprints)
         is_refused = found and any(ask(self.session, dialect.validate, text)[0] for text in texts)
         return found if is_refused else []
 
-    def _manifests(self, slices: set[str]) -> Iterator[tuple[str, Manifest]]:
+    def _manifests(self, slices: set[str]) -> Iterator[Manifest]:
         """Read these slices in their saved JARs, or else in the cluster's, when they are needed."""
         jars = Jars(self.session, self.session.last)
         for artifact in sorted(slices):
             with suppress(UnfitJar):  # also one that is nowhere
-                yield artifact, read_slice(self.saved.jars.get(artifact) or jars.read(artifact))
-
-    def _opened_routes(self, slices: set[str]) -> list[Finding]:
-        """Refuse slices with protected routes that everybody could use in this cluster."""
-        members = public_members(self.session) if slices else []
-        if not members:
-            return []
-        manifests = dict(self._manifests(slices))
-        routes = [route for manifest in manifests.values() for route in manifest.routes]
-        # A missing JAR alone must not keep a cluster that has restarted from its own state.
-        is_own_state = self.params["keep_newer"] or self.params["since"]
-        unread = () if is_own_state else slices - manifests.keys()
-        return opened_by_slices(to_protect(self.session, routes), members, unread)
+                yield read_slice(self.saved.jars.get(artifact) or jars.read(artifact))
 
     def _complete_jars(self, slices: set[str]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""
@@ -445,14 +402,12 @@ class Restore:
         if step.kind == "count" and not self.session.check_mode:
             self.session.wait(is_shown, SHOWS_AFTER, longest_pause=SOON)
             if {view.targets.get(step.name) for view in self.session.last.reliable} == {step.value}:
-                self.slices.send(step, self.now.state, lambda: None)
                 return  # a slice that the cluster adds has its number already
         if step.kind == "blueprint":
             self.announce_lost_messages(step)
             self.applied |= step.value.own
         why = "as it was saved; %s" % step.why
-        write = partial(write_through, self.session, self._request(step), why, took_effect)
-        self.slices.send(step, self.now.state, write)
+        write_through(self.session, self._request(step), why, took_effect)
         self.done[step.why] = step
 
     def announce_lost_messages(self, step: Step) -> None:
@@ -461,7 +416,7 @@ class Restore:
         replaced = {a for a, count in counts_after(step, self.now.state).items() if not count}
         subscribers = read_routing(session).subscribers if replaced else {}
         topics = {artifact: subscribers[artifact] for artifact in replaced & subscribers.keys()}
-        for sentence in session.slice_rules.lost_messages(topics):
+        for sentence in lost_messages(topics):
             session.say(sentence)
             if session.check_mode:
                 self.gaps.append(sentence)
@@ -480,8 +435,7 @@ class Restore:
     def _request(self, step: Step) -> Write:
         dialect, name, value = self.session.dialect, step.name, step.value
         if step.kind == "override":
-            node, key = node_of(name)
-            return dialect.set_override(key, str(self.params["overrides"].get(name, value)), node)
+            return dialect.set_override(name, str(self.params["overrides"].get(name, value)))
         if step.kind == "threshold" and value is None:
             return dialect.remove_threshold(name)
         make = {
@@ -508,16 +462,13 @@ class Restore:
             look = self.session.observe()
             self.pause_tasks()
             plan = self.expected(look)
-            is_done = not lacking(look, plan)
-            needs_another_round = self.slices.watch(look, () if is_done else plan.wanted)
-            return is_done or needs_another_round, progress(look, plan) or "No slice has to start."
+            return not lacking(look, plan), progress(look, plan) or "No slice has to start."
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
         plan = self.expected(self.session.last)
         self.lacking = [] if self.waited.met else lacking(self.session.last, plan)
-        held = held_slices(self.saved.state.overrides)
-        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted, held)
+        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted, {})
         if not (self.waited.met or is_enough):
             left = self.lacking
             text = (

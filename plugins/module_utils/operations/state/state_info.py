@@ -12,16 +12,10 @@ from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
-from ...cluster.members.host import read_hosts
 from ...saving import restart_journal, saved
-from ..applications.jars import Jars
-from ..applications.predictions import on_the_source, read_manifests
-from ..members.plan.steps import generation_to_start
 from ..session import Session
-from ..via_leader import refused
 from . import full_restart
-from .gathered import Gathered, check
-from .restorable import not_restorable
+from .gathered import Gathered, check_source
 
 ARGUMENT_SPEC = {
     **options("path", path=str, directory=str),
@@ -33,16 +27,14 @@ VARIABLES = {"source": "aether_state_source"}
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``cannot``, ``bad_input``, ``incomplete`` if ``path`` has no state."""
-    check(session, params["source"])
+    """Raises AetherError: ``bad_input``, ``incomplete`` if ``path`` has no state."""
+    check_source(session, params["source"])
     before = saved.read(params["path"]) if params["path"] else None
     gathered = Gathered.read(session, session.look(), params["source"], before)
     gathered.find_removed()
     if gathered.unreadable:  # no loss if a disk has it
         gathered.find_jars()
     result = full_restart.place(params, session) if params["directory"] else {"saved": []}
-    if params["refuse_unfit"] and not result.get("phase"):  # else no stop is left to prevent
-        _refuse_unfit(params, session, gathered)
     if before is not None:
         differs = gathered.difference
         newer = [step.why for step in differs.without_pauses().newer]
@@ -62,19 +54,3 @@ def run(params: Options, session: Session) -> Data:
             text = text % ("; ".join(newer), before.path)
             raise AetherError("newer_state", text, result=gathered.result(**result))
     return gathered.result(gathered.sentence(), **result)
-
-
-def _refuse_unfit(params: Options, session: Session, gathered: Gathered) -> None:
-    """Raise AetherError if the inventory's release is another generation, and refuses the state."""
-    starts = session.generation_named(
-        generation_to_start(read_hosts(params["hosts"]), "upgrade", False)
-    )
-    if starts is session.generation:
-        return
-    jars = Jars(session, gathered.look)
-    jars.running = set()  # another host has the JARs of one that is out of reach
-    manifests = read_manifests(jars, gathered.state.names())
-    found = not_restorable(gathered.state, starts.api)
-    found += on_the_source(starts.api.unloadable(manifests.values()))
-    if found:
-        raise refused(found, result=gathered.result())

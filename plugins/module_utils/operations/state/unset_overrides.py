@@ -17,37 +17,33 @@ from ..session import Session
 from ..via_leader import ask, write_through
 
 Overrides = Mapping[str, Optional[str]]  # None is a value that the API hides
+NOTE = "aether-unset."  # before the name of the override
 
 
-def unset_in(session: Session, shown: Overrides) -> list[str]:
+def unset_in(shown: Overrides) -> list[str]:
     """Name the overrides of which a member shows only the note."""
-    prefix = session.dialect.UNSET_NOTE
-    noted = {key.removeprefix(prefix) for key in shown if key.startswith(prefix)}
+    noted = {key.removeprefix(NOTE) for key in shown if key.startswith(NOTE)}
     return sorted(noted - shown.keys())
 
 
-def as_state(session: Session, shown: Overrides) -> dict[str, str | None]:
+def as_state(shown: Overrides) -> dict[str, str | None]:
     """Put a hidden value in the place of each note."""
-    prefix = session.dialect.UNSET_NOTE
-    own = {key: value for key, value in shown.items() if not (prefix and key.startswith(prefix))}
-    return {**dict.fromkeys(unset_in(session, shown)), **own}
+    own = {key: value for key, value in shown.items() if not key.startswith(NOTE)}
+    return {**dict.fromkeys(unset_in(shown)), **own}
 
 
 def read_unset(session: Session) -> list[str]:
     """Name the overrides that wait for their values. Empty without an answer."""
-    if not session.dialect.UNSET_NOTE:
-        return []
-    return unset_in(session, session.ask_witness(session.dialect.overrides) or {})
+    return unset_in(session.ask_witness(session.dialect.overrides) or {})
 
 
 def note_unset(session: Session, keys: Collection[str]) -> None:
     """Leave a note for each of these overrides that the cluster lacks. Raises AetherError."""
-    prefix = session.dialect.UNSET_NOTE
-    if not (prefix and keys):
+    if not keys:
         return
-    known = as_state(session, ask(session, session.dialect.overrides))
+    known = as_state(ask(session, session.dialect.overrides))
     for key in sorted(set(keys) - known.keys()):
-        _set(session, prefix + key, "true", "note a secret override that is not restored")
+        _set(session, NOTE + key, "true", "note a secret override that is not restored")
 
 
 def set_unset(session: Session, values: Mapping[str, object]) -> list[str]:

@@ -4,7 +4,7 @@
 
 """Makes sure that the target of a switchover has nothing but the state of its source.
 
-With ``[backup]``, a new cluster of 1.0.0-rc4 first restores what it had when it last ran
+With ``[backup]``, a new cluster first restores what it had when it last ran
 (docs/product-rc4.md 3). A restore copies no deletions, so that state is removed before the copy.
 """
 
@@ -22,6 +22,7 @@ from ...cluster.switchover.sides import Expected
 from ...saving.fingerprint import not_from
 from ..session import Session
 from ..state import pauses
+from ..state.backup import wait_until_restored
 from ..via_leader import ask, write_through
 from .survey import read_fingerprint
 
@@ -34,11 +35,8 @@ EQUAL_WITHIN = 10.0
 def clear(params: Options, session: Session) -> Data:
     """Remove all state from a target that this run has just formed."""
     group = Expected(**params["expected"]).group
-    backup = session.generation.backup
-    if backup is None:
-        return {"msg": f"{group} has no backup of its own."}
     session.look()
-    backup.wait_until_restored(session, RESTORED_WITHIN)
+    wait_until_restored(session, RESTORED_WITHIN)
 
     def is_empty() -> Polled:
         session.observe()

@@ -16,7 +16,6 @@ from ...cluster.applications.answers import measure, unproven
 from ...cluster.report import short
 from ...cluster.switchover.sides import Expected
 from ..members.step.trial import application_of, applications
-from ..route_security import read_open_routes
 from ..routes import read_routing
 from ..session import Session
 from .survey import read_fingerprint
@@ -36,7 +35,7 @@ def prove(params: Options, session: Session) -> Data:
     expected = Expected(**params["expected"])
 
     def poll() -> Polled:
-        problem = _why_unfit(session, expected) or " ".join(read_open_routes(session))
+        problem = _why_unfit(session, expected)
         return not problem, problem
 
     def poll_with_probes() -> Polled:

@@ -9,7 +9,6 @@ from __future__ import annotations
 from ...basics.errors import Data, Options
 from ...basics.options import options
 from ...cluster.members.balancers import CHECKS_TO_RISE
-from ..route_security import CONSENT_SPEC
 from ..session import Session
 from . import copy, fitness, standby, survey, traffic
 
@@ -32,7 +31,6 @@ ARGUMENT_SPEC: Data = {
     "check_headers": {"type": "dict", "no_log": True},
     **options(check=tuple(CHECKS), expected={}, source_state={}, check_path=str),
     **options(keeper_port=0),
-    **CONSENT_SPEC,
     **options(observe_seconds=30.0, balancer_delay=4.0, balancer_checks=CHECKS_TO_RISE),
 }
 

@@ -28,8 +28,6 @@ def pause_tasks(params: Options, session: Session) -> Data:
 
 def _pause_all(session: Session, source: Fingerprint) -> str:
     """Return why that is impossible. A new version of a slice gets the pauses of the source."""
-    if not pauses.has_tasks(session):
-        return ""
     session.observe()
     tasks = pauses.read_tasks(session)
     if tasks is None:
@@ -46,9 +44,8 @@ def resume_tasks(params: Options, session: Session) -> Data:
     """A failure ends the stage: a cluster must not keep the traffic without its tasks."""
     group = Expected(**params["expected"]).group
     try:
-        # Without an answer, the generation is only assumed.
-        if not session.observe().answering or pauses.has_tasks(session):
-            pauses.end_standby(session)
+        session.observe()
+        pauses.end_standby(session)
     except AetherError as error:
         message = f"The scheduled tasks of {group} could not be resumed. {error.message}"
         raise AetherError("not_proven", message) from error

@@ -12,28 +12,32 @@ from ...basics.errors import AetherError, Data, Options
 from ...cluster.data.data_loss import UNKNOWN
 from ...cluster.members.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
-from ...saving.blueprint_files import held_slices
 from ...saving.fingerprint import fingerprint
 from ...saving.keepers import ask_keepers
 from ...saving.state import declared_counts
+from ..data.copy_reading import read_names
 from ..members.plan.new_access import open_routes
 from ..members.step.health_checks import HealthChecks
 from ..members.step.trial import application_of
 from ..session import Session
-from ..state.gathered import Gathered, check
+from ..state.gathered import Gathered
 
 
 def survey(params: Options, session: Session) -> Data:
-    """A cluster that cannot be read is no error here: a rollback does not need its source."""
+    """Read one side. Raises AetherError (``release``) for an unsupported Aether version.
+
+    A cluster that cannot be read is no error here: a rollback does not need its source.
+    """
     application_of(params)  # refuses a malformed aether_check_path before anything is built
     try:
         return {"survey": asdict(_read(session, params["keeper_port"]))}
     except AetherError as error:
+        if error.kind == "release":
+            raise
         return {"survey": asdict(Survey(no_majority=error.message))}
 
 
 def _read(session: Session, keeper_port: int) -> Survey:
-    check(session)
     look = session.look()
     gathered = Gathered.read(session, look)
     unfit_keepers = []
@@ -47,18 +51,17 @@ def _read(session: Session, keeper_port: int) -> Survey:
         for balancer in of_member.values()
         if balancer.is_checking
     }
-    data = session.generation.members.data_names(session, look) if look.reliable else []
+    data = read_names(session, look) if look.reliable else []
     return Survey(
         no_majority=look.why_not("majority") if gathered.told else gathered.sentence(),
         is_complete=look.holds("complete"),
         strangers=[reason.sentence for reason in look.reasons if reason.code in FOREIGN],
         applications=[blueprint.id for blueprint in gathered.state.blueprints],
         counts=gathered.state.counts or {},
-        declared={**declared_counts(gathered.state), **held_slices(gathered.state.overrides)},
+        declared=declared_counts(gathered.state),
         state=fingerprint(gathered.state),
         balancers=balancers,
         unfit_keepers=unfit_keepers,
-        generation=session.generation.name,
         data=[UNKNOWN] if data is None else data,
         open_routes=open_routes(session, look),
     )

@@ -7,21 +7,21 @@
 from __future__ import annotations
 
 import os
+import sys
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from typing import Any
 
 from aether.api.client import EndpointTrouble
+from aether.api.connection import secrets_from_environment
 from aether.api.endpoints import parse_endpoints
+from aether.api.redaction import to_show
+from aether.api.untrusted import Cleaner, printable
 from aether.basics.errors import AetherError
 from aether.basics.options import with_defaults
 from aether.basics.release import refusal
 from aether.basics.standby import Standby
-from aether.basics.waiting import wait_for
 from aether.cluster.look import Look
-from aether.generations.session import Session as AnySession
-from aether.generations.upkeep import Upkeeps
 from aether.host.disk import Disk, OwnDisks
 from aether.host.installed.booting import is_locked
 from aether.host.installed.launcher_files import LauncherFiles
@@ -30,47 +30,45 @@ from aether.host.notes.standby import read_note
 from aether.operations.applications.jars import upload_through
 from aether.operations.session import Session
 from aether.operations.state import state
-from aether.operations.state.upkeep import RENEWAL, Upkeep, log
 from aether.saving import saved
-from aether.saving.keepers import ask_for_balancers, ask_keepers
+from aether.saving.keepers import ask_keepers
 from aether.saving.lineage import address_of
 from aether.saving.saved_data import saved_data_names
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
-from aether.saving.wanted_counts import lowered_slices
 
 from .check_record import CheckRecord
 from .restore_watch import RestoreWatch
 
 # Seconds to wait for the slices. After that, the keeper goes on, and looks again.
 SLICES_START = 20.0
-# Seconds for the load balancers to notice a failing health check, and for open requests to end.
-# Together less than a turn of own_node.py, after which another keeper restarts its node.
-LEAVES_WITHIN = 35.0
-OPEN_REQUESTS = 2.0
+# Seconds until a connection is renewed: its client certificate is only valid for an hour.
+RENEWAL = 600.0
+
+
+def log(text: str) -> None:
+    """Write one line to the keeper's journal, without its secrets and control characters."""
+    line = printable(to_show(text, Cleaner.of_connection(secrets_from_environment())))
+    print(line, file=sys.stderr, flush=True)
 
 
 class Host:
     """``config``: what role aether_keeper has written (plugin_utils/render/program_files.py).
 
-    ``me``: the id of the own node. ``shelf``: the states that are saved here. ``ignored``: a member
-    that is not asked for a while. ``has_trouble``: whether something keeps this keeper from saving
-    the state. ``cannot_copy``: whether the last copy to another site failed. ``restarts``:
-    whether the keeper has to end now, so that its service restarts the node. ``generation``:
-    of the node's JAR.
+    ``me``: the id of the own node. ``shelf``: the states that are saved here. ``has_trouble``:
+    whether something keeps this keeper from saving the state. ``cannot_copy``: whether the last
+    copy to another site failed.
     """
 
     def __init__(self, config: Any):
-        self.config, self.me = config, config.member
+        self.config = config
+        self.me = config.member
         self.shelf = Shelf(config.folder, config.cluster, config.versions, log)
-        self.has_trouble = self.cannot_copy = self.restarts = False
+        self.has_trouble = self.cannot_copy = False
         self.checks = CheckRecord(config.folder)
         self.restore_watch = RestoreWatch()
         self.is_halted = False  # no node has answered at the last look
-        self.is_leaving = False  # the health check fails, because the node is about to restart
-        self._upkeeps = Upkeeps(self)
-        self._upkeep: Upkeep | None = None
-        self.ignored = self.generation = self._said = ""
+        self._said = ""
         self._session: Session | None = None
         self._opened = float("-inf")
 
@@ -83,7 +81,7 @@ class Host:
     def to_read(self) -> Session:
         """The same session until it is renewed. The client itself refuses to write."""
         if time.monotonic() - self._opened > RENEWAL:
-            self.ignore("")
+            self.close()
         if self._session is None:
             self._session, self._opened = self.connect(check_mode=True), time.monotonic()
             disk = Disk(self.config.jars, "", self.config.folder)
@@ -92,33 +90,22 @@ class Host:
 
     def connect(self, check_mode: bool = False) -> Session:
         """A new session, for a ``with`` statement."""
-        options = self.config.options
-        known = [e for e in options["endpoints"] if not e.startswith("%s=" % self.ignored)]
-        return AnySession({**options, "endpoints": known}, check_mode=check_mode, watches=True)
-
-    def ignore(self, member: str) -> None:
-        """Go on without this member. With an empty text, all are asked again."""
-        self.close()
-        self.ignored = member
+        return Session(self.config.options, check_mode=check_mode, watches=True)
 
     def close(self) -> None:
         if self._session is not None:
             self._session.client.close()
         self._session = None
 
-    def upkeep_for(self, session: Session, look: Look) -> Upkeep:
-        """Raises AetherError if the own node has a release that the collection cannot operate.
+    def check_release(self, look: Look) -> None:
+        """Raise AetherError if the own node has a release that the collection cannot operate.
 
-        The JAR shows that also while the node is down, and the keeper might start it.
+        The JAR shows that also while the node is down.
         """
         said = [r.sentence for r in look.reasons if (r.code, r.node) == ("release", self.me)]
-        own = of_jar(self.config.jar)
-        self.generation = own.generation if own else ""
-        why = refusal("%s has" % self.me, own) or "".join(said)
+        why = refusal("%s has" % self.me, of_jar(self.config.jar)) or "".join(said)
         if why:
             raise AetherError("release", "%s The keeper leaves it alone." % why)
-        self._upkeep = self._upkeeps.of(session.dialect, own)
-        return self._upkeep
 
     def standby(self) -> Standby:
         """Read the note of a switchover, which is beside the maintenance mark."""
@@ -159,19 +146,6 @@ class Host:
             needed=look.needed,
         )
 
-    def lowered_slices(self) -> frozenset[str]:
-        """Name the slices whose counts a drain has lowered, by its notes on this host."""
-        try:
-            return lowered_slices(Disk("", "", "", data=self.config.data).read_drains())
-        except OSError:  # earlier collection versions hide the notes from the keeper
-            return frozenset()
-
-    def why_wait(self, look: Look) -> str:
-        """Why the keeper must not change the cluster now, else empty."""
-        is_changed = is_locked(self.config.lock)
-        forming = self._upkeep.still_forming(look) if self._upkeep else ""
-        return forming or ("A playbook changes the cluster." if is_changed else "")
-
     def may_form(self) -> bool:
         """Whether the launchers may form a new cluster without a person, as far as this host knows.
 
@@ -184,38 +158,8 @@ class Host:
         state = self.shelf.copy
         return state is not None and not saved_data_names(state)
 
-    def may_change(self, look: Look) -> bool:
-        """Whether the keeper may restart its node or apply something now."""
-        return self.config.restore and not self.why_wait(look)
-
-    @contextmanager
-    def out_of_balancer(self) -> Iterator[None]:
-        """Take the member out of the load balancers. It returns unless the block restarts it."""
-        self.is_leaving = True
-        try:
-            if self._may_get_traffic():
-                log(f"{self.me} leaves the load balancer.")
-                wait_for(lambda: not self._may_get_traffic(), LEAVES_WITHIN)
-                time.sleep(OPEN_REQUESTS)
-            yield
-        finally:
-            self.is_leaving = self.restarts
-
-    def _may_get_traffic(self) -> bool:
-        return any(each.is_checking and not each.has_taken_out for each in self.checks.balancers())
-
-    def is_a_member_returning(self) -> bool:
-        """Whether a member is ready again, and a load balancer does not use it yet."""
-        members = parse_endpoints(self.config.options["endpoints"])
-        records = ask_for_balancers([e for e in members if e.name != self.me], self.config.port)
-        balancers = [balancer for each in records.values() for balancer in each.values()]
-        return any(balancer.is_passing and not balancer.sends_traffic() for balancer in balancers)
-
     def restore(self, path: str) -> None:
-        """Send what the cluster lacks of a saved state.
-
-        A node may be starting: still_forming has waited long enough.
-        """
+        """Send what the cluster lacks of a saved state, also while a member is starting."""
         options = with_defaults(
             state.ARGUMENT_SPEC,
             path=path,

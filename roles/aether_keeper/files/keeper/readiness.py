@@ -21,10 +21,9 @@ from aether.operations.members.step.serving import (
     why_not_serving,
 )
 from aether.operations.session import Session
-from aether.operations.state.upkeep import RENEWAL
 from aether.saving.versions import Keepers
 
-from .host import Host
+from .host import RENEWAL, Host
 
 CACHED_FOR = 0.5  # seconds; many balancers may ask
 HANGS_AFTER = 10.0  # seconds; a peak of load slows down all members at once
@@ -48,8 +47,6 @@ class Readiness:
             return "the cluster is in standby"
         if is_marked(config.maintenance, config.node_run):
             return "the member is in maintenance"
-        if self._host.is_leaving:
-            return "the keeper is about to restart the node"
         with self._lock:
             if time.monotonic() - self._asked > CACHED_FOR:
                 why = self._ask()
@@ -59,7 +56,7 @@ class Readiness:
             return self._why
 
     def _ask(self) -> str:
-        run = self._host.run_of_node()  # after a start, the node may have another API
+        run = self._host.run_of_node()  # after a start, the node may have another scheme or port
         try:
             if not self._session or run != self._run or time.monotonic() - self._opened > RENEWAL:
                 previous, self._session = self._session, self._host.connect(check_mode=True)

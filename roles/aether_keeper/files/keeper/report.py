@@ -13,9 +13,9 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from aether.basics.files import read_json
+from aether.basics.release import RC4
 from aether.host.installed.booting import is_locked
 from aether.host.system.cgroups import cpu_limit
-from aether.host.system.machine import read_text
 
 from .bounded_server import BoundedServer
 from .host import Host
@@ -38,14 +38,12 @@ def report(host: Host) -> dict[str, Any]:
         **found.states_as_data(),
         "member": host.me,
         "standby": vars(host.standby()),
-        "generation": host.generation,
+        "generation": RC4,  # the exporter of collection 0.15.0 counts restarts only with this
         "confirmed_seconds_ago": found.confirmed,
         "holds_back_counts": found.holds_back_counts,
         "may_form": host.may_form(),  # the launchers ask this
         "trouble": host.has_trouble,
         "cannot_copy": host.cannot_copy,
-        # What booting.py has noted about the start of the node.
-        "short_interval": "=" in read_text(host.config.start_environment),
         # With these, the exporter follows a change of members.
         "endpoints": host.config.options["endpoints"],
         "locked": bool(lock),

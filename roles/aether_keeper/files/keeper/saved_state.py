@@ -37,7 +37,7 @@ class SavedState:
     def follow(self, session: Session, look: Look) -> bool:
         """Do what keeping.py decides. Returns whether the state is saved."""
         self.shelf.refuse_newer_format()
-        gathered = Gathered.read(session, look, with_stand_ins=True)
+        gathered = Gathered.read(session, look)
         copy = self.shelf.copy
         if not gathered.agreed.is_certain(look.needed):
             self.host.say("Nothing is saved until a majority of members shows the same state.")
@@ -53,7 +53,7 @@ class SavedState:
             clock() - self._shown[1],
             gathered.defaults,
             is_locked(self.host.config.lock),
-            self.host.lowered_slices() | capped_slices(look, session.dialect.FLOOR),
+            capped_slices(look),
         )
         keepers = self.host.all_keepers(look)
         verdict = keeping.consider(seen, self.shelf, keepers, clock(), time.time())
@@ -71,11 +71,11 @@ class SavedState:
         if starting:
             why += " %s is saved when each of its slices has run." % ", ".join(starting)
         if action == keeping.RESTORE:
-            wait, files = self.host.why_wait(look), self.shelf.copy_of(version)
+            files = self.shelf.copy_of(version)
             if not self.host.config.restore:
                 why = keeping.FORMED_ANEW + " Run restore_state (aether_restore is 'never')."
-            elif wait:
-                why = "%s %s" % (keeping.FORMED_ANEW, wait)
+            elif is_locked(self.host.config.lock):
+                why = f"{keeping.FORMED_ANEW} A playbook changes the cluster."
             elif files:
                 self.host.say(why)
                 self.host.restore(files.path)
