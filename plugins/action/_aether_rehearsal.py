@@ -18,7 +18,6 @@ from ..module_utils.basics.checksums import checksum_of
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.release import refusal
 from ..module_utils.basics.times import stamp
-from ..module_utils.generations.nodes import NODES, api_of
 from ..module_utils.host.jars.archive import UnfitJar, verify
 from ..module_utils.host.jars.node_jar import of_jar
 from ..plugin_utils.ansible_compat.connections import use_pipelining
@@ -26,7 +25,7 @@ from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.paths import refuse_inside_collection
-from ..plugin_utils.inventory.variables import Variables, refusing, value_of
+from ..plugin_utils.inventory.variables import refusing
 from ..plugin_utils.plain import plain
 from ..plugin_utils.render.rehearsal import Rehearsal
 from ..plugin_utils.report.change_report import why_not_writable
@@ -54,13 +53,13 @@ class ActionModule(ActionBase):
         jar = os.path.expanduser(given.get("jar") or "")
         job = job_of(variables)
         folder = os.path.expanduser(given.get("directory") or job.place_of("aether-support"))
-        name, api = _release_of(jar, variables)
+        name = _release_of(jar)
         refuse_inside_collection(folder)
         wrong = why_not_writable(folder, mode=0o700)
         if wrong:
             text = "The controller cannot write to %s: %s. Set aether_bundle_dir."
             raise AetherError("bad_input", text % (folder, wrong))
-        rehearsal, host = Rehearsal(variables, api), RemoteHost(self, task_vars)
+        rehearsal, host = Rehearsal(variables), RemoteHost(self, task_vars)
         options, sha256 = refusing(rehearsal.options)(), checksum_of(jar, "sha256")
         options["nodes"] = json.dumps(options["nodes"])  # one value, which no log shows
         use_pipelining(self)  # else a kill would leave the module on the host
@@ -98,8 +97,8 @@ def _send(host: RemoteHost, jar: Path, rehearsal: Rehearsal) -> Data:
         return host.run("ansible.builtin.copy", copy)
 
 
-def _release_of(jar: str, variables: Variables) -> tuple[str, str]:
-    """(its name, its API). Raises AetherError if it cannot be rehearsed."""
+def _release_of(jar: str) -> str:
+    """Name the JAR's Aether version. Raises AetherError if it cannot be rehearsed."""
     try:
         verify(Path(jar))
     except UnfitJar as error:
@@ -107,10 +106,7 @@ def _release_of(jar: str, variables: Variables) -> tuple[str, str]:
     release = of_jar(jar)
     if release and not release.is_operated:
         raise AetherError("release", refusal("The JAR is", release))
-    api = api_of(release.generation if release else "", value_of("aether_api", variables))
-    if not NODES[api].HAS_CONFIG:
-        raise AetherError("cannot", "The API '%s' shows no state, so it has no rehearsal." % api)
-    return release.name if release else "an unknown version", api
+    return release.name if release else "an unknown version"
 
 
 def _write(folder: str, record: Data) -> str:

@@ -11,7 +11,7 @@ description:
   - Starts three nodes of a JAR on the host, and does with them what the playbooks do with a
     cluster.
     It forms one, reads, writes, changes a member, does a full restart and restores the state.
-  - On 1.0.0-rc4 it also grows the cluster to five nodes, shrinks it, and reads records back.
+  - It also grows the cluster to five nodes, shrinks it, and reads records back.
   - The nodes run as those of M(pragmatica.aether._aether_scratch) do. They reach no member and no
     database, and systemd removes them and the JAR also if this task is killed.
   - The task only reports. The playbook C(rehearse) fails if C(not_good) is not empty.
@@ -29,12 +29,9 @@ options:
       them.
     type: str
   adapter:
-    description: The source of the admission adapter, for 1.0.0-rc4. The action sets it.
+    description: The source of the admission adapter. The action sets it.
     type: str
     default: ""
-  api:
-    description: The API of the JAR. The action sets it.
-    type: str
   api_key:
     description: The key of the nodes. The action makes a new one.
     type: str
@@ -75,7 +72,7 @@ LONGEST = 3600.0  # seconds, after which systemd ends the nodes by itself
 ARGUMENT_SPEC = {
     **{name: {"type": "str", "no_log": True} for name in ("api_key", "cluster_secret", "nodes")},
     **options("path", jar=str, folder=str, directory="~/aether-support"),
-    **options(api=str, adapter=""),
+    **options(adapter=""),
 }
 
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import hashlib
 
+from ..api.management.scheduled_task import Task
 from ..cluster.switchover.sides import INSTANCES, Fingerprint
 from .difference import DEPLOYMENT_NOTE
 from .state import State
-from .tasks import Task
 
 PAUSE = "pause of "
 

@@ -35,12 +35,11 @@ class HostStates:
     @cached_property
     def keepers(self) -> Keepers:
         """What the keepers of these hosts would say."""
-        hosts = [host for host in self.hosts if not host.retired]
         return Keepers(
             me="",
-            members=tuple(host.id for host in hosts),
-            told={host.id: _report_of(host) for host in hosts if host.is_reached},
-            addresses={host.id: address_of(host.endpoint) for host in hosts},
+            members=tuple(host.id for host in self.hosts),
+            told={host.id: _report_of(host) for host in self.hosts if host.is_reached},
+            addresses={host.id: address_of(host.endpoint) for host in self.hosts},
         )
 
     def host_of(self, member: str) -> str:

@@ -30,8 +30,6 @@ OPTIONS = (
     "aether_remove",
     "aether_remove_dead",
     "aether_confirm_dead",
-    "aether_allow_even",
-    "aether_allow_small",
     "aether_release",
     "aether_tls_before",
     "aether_state_source",
@@ -88,7 +86,7 @@ def interrupted(hosts: Sequence[Host]) -> tuple[str, str] | None:
     new = {h.host for h in hosts if h.is_reached and not (h.state.peers or h.state.full_restart)}
     name = max(seen.values(), default="")
     without = [host for host in seen if not seen[host] and host not in new]
-    if not name or len(without) > (sum(not h.retired for h in hosts) - len(new)) // 2:
+    if not name or len(without) > (len(hosts) - len(new)) // 2:
         return None
     return os.path.basename(name), min(host for host, found in seen.items() if found == name)
 

@@ -15,8 +15,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
+from ..api.management.scheduled_task import Task
 from ..basics.names import base
-from .tasks import Task
 
 Thresholds = Mapping[str, tuple[float, float]]
 

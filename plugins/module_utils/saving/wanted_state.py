@@ -17,11 +17,11 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
+from ..api.management.scheduled_task import Task
 from ..basics.names import base, version_of
 from ..cluster.applications.failures import DELETED, FAILED, Event
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
-from .tasks import Task
 
 MOST = 200  # events to remember
 

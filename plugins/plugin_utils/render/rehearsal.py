@@ -14,8 +14,7 @@ from ..inventory.variables import Variables, value_of
 from .launcher import ADAPTER
 from .scratch_node import FIRST_PORT, ScratchNode
 
-NAMES = ("n1", "n2", "n3")
-JOINERS = ("n4", "n5")  # only 1.0.0-rc4 rehearses a growth
+NAMES = ("n1", "n2", "n3", "n4", "n5")
 USER = "nobody"  # a new host has no user for Aether
 QUICK = "-XX:TieredStopAtLevel=1"  # the nodes live too briefly to gain by more compiling
 # The nodes have a network of their own, in which every port is free.
@@ -23,12 +22,10 @@ FIRST_PORTS = {"cluster": FIRST_PORT, "management": 22000, "app_http": 23000}
 
 
 class Rehearsal:
-    """``api``: of the JAR. ``name``: of the unit that holds the ``folder``, new for each run."""
+    """``name``: of the unit that holds the ``folder``, new for each run."""
 
-    def __init__(self, variables: Variables, api: str):
-        self.variables, self.api = variables, api
-        self.has_adapter = api == "rc4"
-        self.names = (*NAMES, *JOINERS) if self.has_adapter else NAMES
+    def __init__(self, variables: Variables):
+        self.variables = variables
         self.name = "aether-rehearsal-" + token_hex(4)
         self.folder = "/run/" + self.name
         self.api_key, self.secret = token_hex(16), token_hex(24)
@@ -48,9 +45,8 @@ class Rehearsal:
     def options(self) -> Data:
         """Of _aether_rehearsal."""
         return {
-            "nodes": [self._node(number) for number in range(len(self.names))],
-            "adapter": ADAPTER.read_text(encoding="utf-8") if self.has_adapter else "",
-            "api": self.api,
+            "nodes": [self._node(number) for number in range(len(NAMES))],
+            "adapter": ADAPTER.read_text(encoding="utf-8"),
             "api_key": self.api_key,
             "cluster_secret": self.secret,
             "folder": self.folder,
@@ -58,7 +54,7 @@ class Rehearsal:
 
     def _node(self, number: int) -> Data:
         """Of the inventory it has only Java: no database, no key and no path of a member."""
-        name = self.names[number]
+        name = NAMES[number]
         own: Data = {
             **{"%s_port" % kind: port + number for kind, port in FIRST_PORTS.items()},
             "java": value_of("aether_java", self.variables),
@@ -72,11 +68,11 @@ class Rehearsal:
             "user_group": USER,
             "cluster_name": "rehearsal",
             "cluster_secret": self.secret,
-            "tls": self.api == "rc4",  # earlier builds form no cluster with it
+            "tls": True,
             "api_keys": [{"name": "rehearsal", "key": self.api_key, "role": "ADMIN"}],
         }
-        entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(self.names)]
-        step = MemberStep(name, "form", api=self.api, entries=tuple(entries))
+        entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(NAMES)]
+        step = MemberStep(name, "form", entries=tuple(entries))
         variables = {"aether_" + variable: value for variable, value in own.items()}
         node: Data = ScratchNode(variables, step).options()["nodes"][0]
         # Other programs may run as this user, and would lose their shared memory.

@@ -19,8 +19,12 @@ from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
 from ...module_utils.cluster.members.launch_rules import founding
 from ...module_utils.cluster.members.member_step import MemberStep
-from ...module_utils.host.config.startup import KEY_DEMANDED, placeholders
-from ...module_utils.host.installed.launcher_files import has_launcher
+from ...module_utils.host.config.startup import (
+    GUARDED_PATH,
+    KEY_DEMANDED,
+    check_start,
+    placeholders,
+)
 from ..inventory.variables import Variables
 from .node_files import NodeFiles
 from .units import HARDENING, unit
@@ -38,10 +42,10 @@ class ScratchNode:
         self.node.step = replace(step, entries=tuple(entries))
 
     def _on_loopback(self, number: int, entry: str) -> str:
-        """``entry``: ID:ADDRESS:PORT, or ADDRESS:PORT."""
-        *node, _address, port = entry.split(":")
-        port = port if node == [self.node.node_id] else str(FIRST_PORT + number)
-        return ":".join([*node, "127.0.0.1", port])
+        """``entry``: ID:ADDRESS:PORT."""
+        node, _address, port = entry.split(":")
+        port = port if node == self.node.node_id else str(FIRST_PORT + number)
+        return f"{node}:127.0.0.1:{port}"
 
     def options(self) -> Data:
         """Of _aether_scratch."""
@@ -55,7 +59,7 @@ class ScratchNode:
             "name": self.name,
             "command": self._command(lines),
             "port": node["management_port"],
-            "probe_path": node.kind.GUARDED_PATH if node.has_keys else "",
+            "probe_path": GUARDED_PATH if node.has_keys else "",
             "tls": node["tls"],
             "user": node["user"],
             "group": node.group,
@@ -77,8 +81,6 @@ class ScratchNode:
 
     def _as_founder(self, line: str) -> str:
         """Fill in what a launcher would choose, for a cluster that never forms."""
-        if not has_launcher(line):
-            return line
         sockets = dict(entry.split(":", 1) for entry in self.node.step.entries)
         own = sockets.pop(self.node.node_id)
         others = {f"peer{number}": socket for number, socket in enumerate(sockets.values())}
@@ -93,7 +95,7 @@ class ScratchNode:
         wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step.entries}
         wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
         start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
-        found = node.kind.check_start(start, wanted)
+        found = check_start(start, wanted)
         if outcome["running"] and not outcome["answered"]:
             text = "%s runs, but has not answered on its management port within %g s."
             found.append(Finding("no_answer", text % (self.name, node["ready_timeout"])))

@@ -21,10 +21,10 @@ from ...module_utils.host.system.systemd import without_value
 from ...module_utils.saving.saved import newer_format
 from ..collection_version import collection_version, is_newer
 from ..hosts.former_ports import former_ports, plain_members
+from ..hosts.installed_ids import listed_members
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of
 from ..inventory.default_key import default_key
 from ..inventory.variables import Variables, options, value_of
-from ..render.generations import listed_members
 from ..render.program_files import keeper_files
 from ..run_state import HostResults, RunState
 from .run_end import members_at_end

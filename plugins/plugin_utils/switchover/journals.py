@@ -13,7 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ...module_utils.host.exceptions import root_causes
-from ...module_utils.host.installed.booting import ask_at_once
+from ...module_utils.host.system.threads import ask_at_once
 from ..ansible_compat.remote_host import action_for, other_host
 from ..ansible_compat.variables import rendered_in_task
 from ..inventory.cluster import SERVICE_OPTIONS, Inventory

@@ -16,7 +16,6 @@ from ansible import constants as C
 from ...module_utils.api.untrusted import printable
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
-from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
 from ...module_utils.cluster.applications.count_rule import VARIABLE, RuledCounts, read_rule
 from ...module_utils.cluster.data.data_loss import CONSENT, DataLoss
@@ -35,12 +34,11 @@ from ...module_utils.cluster.switchover.plan import (
     plan_switchover,
 )
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
-from ...module_utils.host.config.node import Membership
 from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
-from ..hosts.facts import wrong_settings
+from ..hosts.facts import setting_errors
 from ..hosts.inventory_jar import jar_checksum
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
@@ -132,7 +130,7 @@ class Planner:
             jar = [value_of(f"aether_{name}", node) for name in ("jar", "jar_url", "jar_sha256")]
             if not node.get("aether_release"):
                 jar_checksum(*jar)  # refuses a JAR that cannot be used
-            for sentence in wrong_settings(node, RC4, Membership(names)):
+            for sentence in setting_errors(node, names):
                 yield Finding("configuration", sentence)
             databases = HostResults(node).database_check
             for sentence in databases.get("refused", ()):

@@ -25,7 +25,7 @@ from aether.api.client import EndpointTrouble
 from aether.api.connection import secrets_from_environment
 from aether.basics.errors import AetherError
 from aether.cluster.look import Look
-from aether.host.installed.booting import is_locked
+from aether.host.notes.locking import is_locked
 from aether.operations.session import Session
 from aether.saving.keepers import CONNECT_TIMEOUT
 from keeper.host import Host, log

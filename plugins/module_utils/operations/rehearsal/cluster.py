@@ -43,8 +43,8 @@ class ScratchCluster:
     """``available``: nodes as _aether_scratch takes them. Each start sets their id and peer list.
 
     ``secret``: the cluster secret of the nodes.
-    ``launcher``: returns how a joiner starts, where its host chooses that and not the plan.
-    ``adapter``: the source of the admission adapter, where the nodes need one.
+    ``launcher``: returns how a joiner starts, which its host chooses and not the plan.
+    ``adapter``: the source of the admission adapter.
 
     ``nodes``: the members among them. ``started``: the step with which each has started last.
     ``ids``: those of all processes so far. ``outputs``: what processes wrote until they were
@@ -57,8 +57,8 @@ class ScratchCluster:
         available: Sequence[Node],
         session: Session,
         secret: str,
-        launcher: Callable[[ScratchCluster, str], Step] | None = None,
-        adapter: str = "",
+        launcher: Callable[[ScratchCluster, str], Step],
+        adapter: str,
     ):
         self.runner = runner
         self.session = session
@@ -75,8 +75,8 @@ class ScratchCluster:
         self._unstopped: set[str] = set()
         self.set_members(list(self.available)[:FIRST_MEMBERS])
         session.on_host = self._on_host
-        if launcher:  # a step may restart another member, to cure a damaged copy
-            session.host_of_member = lambda _name: MemberHost(self._on_host, None)
+        # A step may restart another member, to cure a damaged copy.
+        session.host_of_member = lambda _name: MemberHost(self._on_host, None)
 
     def set_members(self, names: Sequence[str]) -> None:
         """Do what an edit of the inventory does. No node starts or stops."""
@@ -161,9 +161,6 @@ class ScratchCluster:
         return {**done, "start": start}
 
     def _step_to_start(self, name: str, arguments: Mapping[str, Any]) -> Step:
-        if self.launcher is None:
-            planned: Step = arguments["step"]
-            return planned
         if identity := arguments.get("identity"):
             return Step(name, "form", node_id=identity["node_id"], entries=tuple(identity["peers"]))
         return self.launcher(self, name)
@@ -179,8 +176,7 @@ class ScratchCluster:
     def start(self, step: Step, configured: Callable[[str], str] = str) -> Data:
         """How the node is when it has answered or ended. ``configured``: changes aether.toml."""
         node, node_id = self.available[step.node], step.node_id or step.node
-        peers = self.session.generation.node.peers(step)
-        command = shlex.split(with_identity(shlex.join(node["command"]), node_id, peers))
+        command = shlex.split(with_identity(shlex.join(node["command"]), node_id, step.entries))
         files = [
             {**f, "content": configured(f["content"])} if f["path"].endswith(".toml") else f
             for f in node["files"]

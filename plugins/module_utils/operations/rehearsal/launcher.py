@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from ...api.client import Client, Endpoint
-from ...api.management.rc4_api import FORMING, rc4
+from ...api.management.views import CLUSTER_CONFIG, FORMING, STATUS
 from ...api.reading import FLAG, MOST_NODES, NODE, below, read
 from ...basics.waiting import SOON, Polled
 from ...cluster.members.launch_rules import Launch, Report, Wait, joining
@@ -60,7 +60,7 @@ def read_reports(cluster: ScratchCluster) -> list[Report]:
 def _read_report(client: Client, endpoint: Endpoint) -> Report:
     """Send the requests of the launcher, so that a JAR without one of them fails a row."""
     node_id = read(client, endpoint, "/health/live", accept=(200, 503)).node("nodeId")
-    status = read(client, endpoint, below(rc4.STATUS, node_id))
+    status = read(client, endpoint, below(STATUS, node_id))
     voting = status.inner("voterReconfiguration")
     if voting.text("stage") == FORMING:
         return Report(node_id)
@@ -78,5 +78,5 @@ def _read_report(client: Client, endpoint: Endpoint) -> Report:
         return report
     nodes = read(client, endpoint, "/api/v1/nodes/live").objects("nodes", MOST_NODES)
     sockets = {node.node("nodeId"): node.text("address") for node in nodes if node.text("address")}
-    wanted = read(client, endpoint, "/api/v1/cluster/config").count("coreCount")
+    wanted = read(client, endpoint, CLUSTER_CONFIG).count("coreCount")
     return replace(report, sockets=sockets, wanted=wanted)

@@ -20,7 +20,7 @@ Attempt = Callable[[ScratchCluster], str]
 
 GOOD, BAD, UNTRIED = "good", "bad", "not tried"
 LINES_KEPT = 400  # of each end of what a process wrote
-# Row -> the plays that rely on it. All plays rely on a row that is not here.
+# Row -> the playbooks that rely on it. All of them rely on a row that is not here.
 AFFECTS = {
     row: plays
     for rows, plays in {
@@ -29,7 +29,7 @@ AFFECTS = {
         "threshold": "thresholds, restore_state",
         "settings": "deploy, restore_state, full_restart",
         "validate instances": "deploy, scale_slices",
-        "restart leader": "rolling_restart, upgrade, add_node, remove_node, replace_node",
+        "leader": "rolling_restart, upgrade, add_node, remove_node, replace_node",
         "unlisted": "remove_node, replace_node: a host that was removed could take a seat again",
         "listed": "every change of members, and the return of a member after a crash",
         "grow": "add_node, every playbook that forms more than three members",

@@ -32,7 +32,3 @@ def wait_until_restored(session: Session, timeout: float) -> None:
             " again, and it continues."
         )
         raise AetherError("not_settled", message, left=[])
-
-
-class Backup:
-    """Unused."""

@@ -13,7 +13,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from ...api.client import Client, Endpoint
-from ...saving.tasks import STANDBY_NOTE, Task, as_note, from_note
+from ...api.management.scheduled_task import Task
+from ...saving.tasks import STANDBY_NOTE, as_note, from_note
 from ..applications.released import write_note
 from ..session import Session
 from ..via_leader import ask, write_through

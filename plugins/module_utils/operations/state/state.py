@@ -18,6 +18,7 @@ from dataclasses import replace
 from functools import partial
 
 from ...api.client import Write
+from ...api.management.scheduled_task import Task
 from ...api.management.settings import OWN_NOTE
 from ...api.untrusted import printable
 from ...basics.errors import AetherError, Data, Options
@@ -41,7 +42,6 @@ from ...saving.april import applications_to_rebuild, restorable_part
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
 from ...saving.state import Kept, summary, with_counts_up_to
-from ...saving.tasks import Task
 from ...saving.wanted_counts import with_lowest_counts
 from ..applications.configured import has_backup
 from ..applications.jars import Jars, unlisted_members

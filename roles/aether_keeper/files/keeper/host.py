@@ -23,9 +23,9 @@ from aether.basics.release import refusal
 from aether.basics.standby import Standby
 from aether.cluster.look import Look
 from aether.host.disk import Disk, OwnDisks
-from aether.host.installed.booting import is_locked
 from aether.host.installed.launcher_files import LauncherFiles
 from aether.host.jars.node_jar import of_jar
+from aether.host.notes.locking import is_locked
 from aether.host.notes.standby import read_note
 from aether.operations.applications.jars import upload_through
 from aether.operations.session import Session

@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 
 from aether.basics.files import read_json
 from aether.basics.release import RC4
-from aether.host.installed.booting import is_locked
+from aether.host.notes.locking import is_locked
 from aether.host.system.cgroups import cpu_limit
 
 from .bounded_server import BoundedServer

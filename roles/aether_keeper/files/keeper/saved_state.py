@@ -11,7 +11,7 @@ from functools import partial
 
 from aether.cluster.look import Look
 from aether.cluster.model import ACTIVE
-from aether.host.installed.booting import is_locked
+from aether.host.notes.locking import is_locked
 from aether.operations.session import Session
 from aether.operations.state.gathered import Gathered, store
 from aether.saving import keeping

@@ -2,16 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the plays rely on in every generation. Each generation puts these rows among its own."""
+"""The rows that read, write, save and restore the state."""
 
 from __future__ import annotations
 
 from ...basics.errors import Data
 from ...basics.waiting import Polled
+from ...host.config.startup import GUARDED_PATH
 from ..state import settings, state, threshold
 from ..via_leader import able, ask
 from .cluster import ScratchCluster
-from .rows import Row, expect
+from .rows import expect
 
 METRIC, LEVELS = "cpu.usage", {"warning": 0.61, "critical": 0.83}
 SETTINGS = {"config": {"rehearsal.text": "written"}, "logging": {"rehearsal.logger": "DEBUG"}}
@@ -43,10 +44,11 @@ def read_views(cluster: ScratchCluster) -> str:
 
 def refuse_without_key(cluster: ScratchCluster) -> str:
     session, statuses = cluster.session, set()
-    path = session.generation.node.GUARDED_PATH or session.dialect.STATUS
     for endpoint in session.endpoints:
         for what, key in (("no key", ""), ("a wrong key", "wrong")):
-            status = session.client.probe(endpoint, "GET", path, headers={"X-API-Key": key}).status
+            status = session.client.probe(
+                endpoint, "GET", GUARDED_PATH, headers={"X-API-Key": key}
+            ).status
             expect(status in (401, 403), "%s answers %s with %d." % (endpoint.name, what, status))
             statuses.add(str(status))
     return "Each member answers with %s." % " or ".join(sorted(statuses))
@@ -130,18 +132,3 @@ def _wait_for_state(cluster: ScratchCluster, wanted: Data) -> None:
 
     waited = cluster.session.wait(poll, SHOWS_AFTER)
     expect(waited.met, waited.last)
-
-
-FORMED = ("form",)
-FORM = Row("form", "Three nodes start with the collection's files, and form.", ScratchCluster.form)
-REQUESTS = (
-    Row("read", "Each member answers all that the playbooks read.", read_views, FORMED),
-    Row("keys", "The management API refuses a missing or wrong key.", refuse_without_key, FORMED),
-    Row("threshold", "All members show a threshold that was written.", write_threshold, FORMED),
-    Row("settings", "All members show an override and a logging level.", write_settings, FORMED),
-    Row("validate", "The cluster checks a blueprint without applying it.", validate, FORMED),
-)
-FIRST_ROWS = (FORM, *REQUESTS)
-SAVE = Row("save", "The state can be saved.", save, ("settings",))
-ANEW = Row("form_anew", "After all have stopped, they form an empty cluster.", form_anew, FORMED)
-RESTORE = Row("restore", "The saved state can be restored.", restore, ("save", "form_anew"))

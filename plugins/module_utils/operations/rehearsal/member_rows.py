@@ -2,11 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the playbooks rely on in 1.0.0-rc4.
-
-One cluster goes through all changes, with the records that were written before the first one. It
-halts last, because a node postpones its halt during its first 75 s.
-"""
+"""The rows that start, drain, add and remove members."""
 
 from __future__ import annotations
 
@@ -20,20 +16,8 @@ from ...host.installed.adapter import compile_adapter
 from ..members.step.member_process import MemberProcess
 from .cluster import ScratchCluster
 from .launcher import admit, joining_step, read_reports
-from .records import check_records, write_again, write_records
-from .rows import Row, expect
-from .shared_rows import (
-    ANEW,
-    BLUEPRINT,
-    FORM,
-    FORMED,
-    REQUESTS,
-    RESTORE,
-    SAVE,
-    errors_of,
-    form_anew,
-    restart,
-)
+from .rows import expect
+from .state_rows import BLUEPRINT, errors_of, form_anew, restart
 
 # Seconds
 REFUSES_WITHIN = 20.0
@@ -164,35 +148,3 @@ def _vacate_seat(cluster: ScratchCluster) -> str:
     name = ended[0] if ended else cluster.follower()
     cluster.stop(name, patience=0.0)
     return name
-
-
-def _copies_after(row: str, change: str) -> Row:
-    text = f"After {change}, each record can be read, and has its copies."
-    return Row(f"copies_{row}", text, check_records, ("records", row))
-
-
-COMPILED, JOINED = ("adapter",), ("listed",)
-ROWS = (
-    Row("adapter", "The admission adapter compiles against the JAR.", prepare_adapter),
-    Row("broken_file", "A node refuses to start with a broken aether.toml.", refuse_broken_file),
-    FORM._replace(needs=COMPILED),
-    *REQUESTS,
-    Row("derived_key", "The key that follows from the secret works.", accept_derived_key, FORMED),
-    Row("instances", "A slice needs 3 instances.", refuse_few_instances, FORMED),
-    SAVE,
-    Row("records", "A stream keeps its records in three copies.", write_records, FORMED),
-    Row("drain", "A member that is drained ends with 2.", drain_follower, FORMED),
-    Row("unlisted", "A node whose name is not listed gets no seat.", refuse_unlisted, FORMED),
-    Row("listed", "A node whose name is listed takes a dead seat.", admit_listed, FORMED),
-    _copies_after("listed", "a member's return"),
-    Row("leader", "The leader restarts, and the state stays.", restart_leader, JOINED),
-    _copies_after("leader", "the restart"),
-    Row("grow", "The running cluster grows from three to five.", grow, JOINED),
-    _copies_after("grow", "growing"),
-    Row("shrink", "The running cluster shrinks from five to three.", shrink, ("grow",)),
-    _copies_after("shrink", "shrinking"),
-    Row("writable", "The stream still accepts records.", write_again, ("copies_shrink",)),
-    Row("halt", "A member without a majority ends with 2.", halt, JOINED),
-    ANEW._replace(attempt=form_again),
-    RESTORE,
-)
