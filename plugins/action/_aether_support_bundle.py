@@ -54,7 +54,7 @@ class ActionModule(HostsAction):
         except AnsibleError as error:  # continue: the reports of the hosts may show the reason
             cluster = {"msg": str(error)}
         redactor = Redactor(known_secrets(inventory))
-        hosts = [host for host in for_plan(inventory) if not host["retired"]]
+        hosts = for_plan(inventory)
         for host in hosts:
             results = HostResults(inventory.variables_of(host["host"]))
             host["look"] = plain(results.inspection)

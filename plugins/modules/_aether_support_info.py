@@ -65,11 +65,9 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.api.redaction import Redactor, secret_values, split_unit
 from ..module_utils.basics.files import read_json
 from ..module_utils.basics.options import options
-from ..module_utils.generations.nodes import NODES, api_of, api_started_with
+from ..module_utils.host.config.startup import check_start
 from ..module_utils.host.installed import service
-from ..module_utils.host.installed.belonging import peers_of
 from ..module_utils.host.installed.obstacles import FOLDERS
-from ..module_utils.host.jars.node_jar import of_jar
 from ..module_utils.host.system.liveness import hangs
 from ..module_utils.host.system.machine import existing, free_mb, read_text
 from ..module_utils.host.system.process import Process
@@ -153,11 +151,7 @@ def main() -> None:
     if is_silent and not module.check_mode:
         files["threads.txt"] = thread_dump(module, main_process(state))
     wanted = {"node": given["node_id"], "cluster_port": given["cluster_port"]}
-    release = of_jar(start["jar"])
-    generation = release.generation if release else ""
-    peers = peers_of(" ".join(start["command"]))
-    api = api_started_with(generation, peers) if peers else api_of(generation)
-    found = NODES[api].check_start(start, wanted)
+    found = check_start(start, wanted)
     redactor = Redactor(secrets)
     folders = [given["data_dir"], given["install_dir"], folder, "/var/log", "/tmp", "/"]
     module.exit_json(

@@ -16,18 +16,16 @@ description:
     options.
 notes:
   - The number of nodes that the load needs is the sum of the members' CPU usage, divided by 0.7 and
-    rounded up to an odd number. It is at most 15, and at least 3, or 1 with O(profile=development).
+    rounded up to an odd number. It is at least 3, and at most 9.
   - A slice counts as slow if its latency rises by more than 20 % within the window, or to more than
     twice its earlier mean. In both cases, the rise must exceed 20 ms. A slice is also slow if a
     call takes more than 500 ms while each instance handles more than two calls at a time.
-  - If the heap is too small for the history of metrics that Aether keeps, the task advises a larger
-    heap before anything else, because more nodes would need even more heap.
   - The task advises more instances for a slice that is slow, or that takes the most time on a
     member with more than 70 % CPU usage. This needs members that do not run the slice yet. It
     advises at most twice the present count.
   - Otherwise, it advises more nodes if the load needs more than there are, if a slice is slow, or
     if a slice wants more instances than there are nodes.
-  - It advises to size up if the cluster already has 15 nodes, if the hosts are smaller than
+  - It advises to size up if the cluster already has 9 nodes, if the hosts are smaller than
     O(profile), or if the heaps are more than 80 % full on average. It gives the same advice if some
     members are busy while others are idle, and no slice is known to need more instances.
   - It advises fewer nodes if the average CPU usage is below 30 %, every member was measured, and
@@ -35,8 +33,6 @@ notes:
     below 90 % if it loses a member.
   - A member that gives no result in half of the samples or more counts as not measured. It never
     counts as idle.
-  - With O(api=runbook), the members show neither counters of calls nor the wanted number of
-    instances. The CPU usage is then that of their hosts.
 options:
   window:
     description: >-
@@ -102,7 +98,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The management API of the members, which is always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -145,19 +141,10 @@ advice:
     instances: {"org.example:cart:1.0.0": 5}
     plays: [add_node, "scale_slices -e aether_artifact=org.example:cart:1.0.0 -e aether_instances=5"]
     cpu: 0.78
-    formula: "n = ceil(sum of cpu / 0.7) = ceil(2.34 / 0.7) = 4, rounded up to odd, at least 3, at most 15: 5"
+    formula: "n = ceil(sum of cpu / 0.7) = ceil(2.34 / 0.7) = 4, rounded up to odd, at least 3, at most 9: 5"
     carried: [{nodes: 2, cpu: 1.17}, {nodes: 3, cpu: 0.78}, {nodes: 5, cpu: 0.468}]
     findings: [{code: cpu_high, level: warning, node: null, sentence: "The nodes use 78 % of their processors on average, more than 70 %."}]
     sentence: Scale out, from 3 to 5 nodes.
-history:
-  description:
-    - The estimate of what the history of metrics needs on each member (C(history_mb)), and the part of slices that no longer run (C(previous_mb)).
-    - The smallest heap of a member (C(heap_mb)), whether the history C(fits), and the smallest multiple of 256 MB that holds it (C(fitting_heap)).
-    - Null with 1.0.0-rc4 or O(api=runbook), and if no member in sync tells its heap.
-  returned: when a member was measured
-  type: dict
-  version_added: 0.8.0
-  sample: {history_mb: 430, previous_mb: 0, heap_mb: 512, fits: false, fitting_heap: 768m}
 members:
   description:
     - For each C(node) whether it was C(measured), the number of C(samples), and the number of C(missed) ones with the reason (C(trouble)).

@@ -14,6 +14,8 @@ description:
     more, such as the load. The task changes nothing.
   - The task asks every member, and judges each by its own answers. It succeeds even if the cluster
     is unhealthy, and lists the problems in RV(attention).
+  - It fails for a cluster of an Aether version that the collection cannot operate. The message
+    names that version, and what to do.
   - Use O(query) to pick a value from the result. Use O(wait_for) to wait for a condition. The task
     fails if that condition does not become true in time.
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
@@ -43,8 +45,6 @@ options:
       - Look for configuration drift. The task compares what runs on the hosts with the inventory,
         and adds the differences to RV(attention).
       - This needs O(hosts). RV(table) names the hosts that were not compared.
-      - The task then also checks that the heap is large enough for the history of metrics that
-        Aether keeps.
     type: bool
     default: false
     version_added: 0.5.0
@@ -128,7 +128,6 @@ seealso:
     description: List the deployed applications and their database migrations.
 extends_documentation_fragment:
   - pragmatica.aether.connection
-  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
@@ -165,7 +164,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The management API of the members, which is always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -192,19 +191,17 @@ failure:
   type: dict
   sample: {kind: not_met, conditions: [settled, majority], last: [settled is false]}
 node_ids:
-  description: For each member that answers, the id of its node. On 1.0.0-rc4 each process has another one.
+  description: For each member that answers, the id of its node. Each process has another one.
   returned: always
   type: dict
   version_added: 0.5.0
   sample: {n1: n1-4, n2: n2-5, n3: n3-7}
 release:
-  description:
-    - The Aether version that the members run. Empty if none of them shows it.
-    - Nodes of 1.0.0-alpha and of the April candidate give the same answers. With O(hosts), their JARs tell them apart.
+  description: The Aether version that the members run. Empty if none of them shows it.
   returned: always
   type: str
   version_added: 0.5.0
-  sample: 1.0.0-alpha or the April candidate
+  sample: 1.0.0-rc4
 table:
   description: A table of the members, line by line, with what needs attention below, and the commands that fix it.
   returned: always
@@ -215,7 +212,7 @@ attention:
   returned: always
   type: list
   elements: dict
-  sample: [{sentence: n3 answers but is not ready., play: site}]
+  sample: [{sentence: "n3: the node hangs, also on its own host.", play: site}]
 application:
   description:
     - C(working), the members that answer O(check_path) without an error.
@@ -246,11 +243,9 @@ settled:
 routes:
   description:
     - C(lost), the routes that a member answers with 404, each entry with C(artifact), C(node) and C(routes).
-    - C(lost_messages), slices that have lost a subscription, or that publish to a wrong topic (added in 0.8.0).
+    - C(lost_messages), slices that have lost a consumer of a stream or a scheduled task (added in 0.8.0).
     - C(problems), sentences about both, and about members that cannot be checked. Empty if requests and messages reach every slice.
-    - C(open), sentences about protected routes that everybody can use, except those of
-      O(allow_open_routes) (added in 0.15.0).
-    - C(at_risk), slices that are known on only one of their hosts. C(extra_instances), slices with more instances than wanted, to keep routes reachable.
+    - C(at_risk), slices that are known on only one of their hosts.
   returned: always
   type: dict
   version_added: 0.7.0
@@ -306,7 +301,7 @@ document:
     - C(blueprints), each C(id) with C(slices) of C(artifact), C(instances), C(dependency). C(deployments), each with C(id), C(blueprint), C(strategy),
       C(state), C(in_progress).
     - C(metrics), each C(node) with C(heap_used) and C(heap_max) in bytes, and with C(cpu), C(heap), C(requests) and C(latency) as
-      M(pragmatica.aether.aether_capacity_info) measures them, but within one second. With O(api=runbook), C(cpu) and C(heap) as the node tells them.
+      M(pragmatica.aether.aether_capacity_info) measures them, but within one second.
     - C(thresholds), each C(metric) with C(warning) and C(critical).
     - C(alerts) with the lists C(active) and C(history). C(events), each with C(timestamp), C(type), C(severity), C(summary), C(details).
     - C(certificate), each C(node) with C(renewal), C(expires_at), C(seconds_left) and C(last_renewal), null without a certificate. C(renewal) comes from the
@@ -315,7 +310,7 @@ document:
   returned: always
   type: dict
   sample:
-    api: v1
+    api: rc4
     leader: n1
     ids: [n1, n2, n3]
     majority: true

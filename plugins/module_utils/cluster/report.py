@@ -29,7 +29,7 @@ def slices_per_node(look: Look) -> dict[str, list[str]]:
 
 
 def status_table(look: Look) -> list[str]:
-    """Lines of the status table. A dash: the API does not show it.
+    """Lines of the status table. A dash: the value is unknown.
 
     Below it is how many members the cluster can lose.
     """
@@ -56,8 +56,7 @@ def status_table(look: Look) -> list[str]:
         rows = [[row[0], own, *row[1:]] for row, own in zip(rows, ["NODE ID", *ids_now])]
     counts = look.have, len(look.members), look.needed, look.can_lose, _majority(look)
     total = "%d of %d healthy, %d needed; can lose %d%s" % counts
-    if all(view.has_leader for view in look.answering):
-        total += "; leader %s" % (look.leader or "none")
+    total += "; leader %s" % (look.leader or "none")
     names = [[short(artifact) for artifact in slices.get(node, ())] for node in nodes]
     return [*_with_slices(rows, names), "", total]
 

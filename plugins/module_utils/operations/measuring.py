@@ -84,8 +84,6 @@ def _reading(session: Session, node: str) -> Reading:
         raise EndpointTrouble("not_aether", f"it answers as {gauges['node']}.")
     return Reading(
         counters=_counters(session, node),
-        # Beside counters, cpu.usage is the host's load average (docs/product-rc4.md 8).
-        cpu=None if session.dialect.HAS_COUNTERS else _known(gauges["cpu"]),
         heap=_known(gauges["heap"]),
         heap_max=_known(gauges["heap_max"]),
     )

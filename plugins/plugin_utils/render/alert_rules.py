@@ -25,6 +25,7 @@ UNITS = {"y": 365 * 86400, "w": 7 * 86400, "d": 86400, "h": 3600, "m": 60, "s": 
 # A selector without a range. Prometheus gives it no sample that is older than LOOKBACK seconds.
 INSTANT = re.compile(r"\b(?:aether_\w+|up)(?:\{[^}]*\})?(?![\w\[{])")
 LOOKBACK = 300
+LEADERLESS = "aether_monitoring_leaderless"
 RULES = "aether_monitoring/templates/alert_rules.yml.j2"
 TEMPLATES = role_templates()
 TEMPLATES.filters["one_line"] = lambda text: " ".join(text.split())
@@ -45,7 +46,8 @@ def alert_rules(variables: Variables) -> Data:
     interval = config["aether_monitoring_interval"]
     oldest_sample = interval + ceil(config["aether_monitoring_timeout"]) + 1
     shortest_wait = max(ceil(4 * interval / 3), oldest_sample)
-    config.update(_raised_limits(config, shortest_wait), shortest_wait=shortest_wait)
+    config[LEADERLESS] = _leaderless_limit(config, shortest_wait)
+    config["shortest_wait"] = shortest_wait
     document = _rendered(config, bridges_gaps=True)
     rules = _rules_in(document)
     # During a gap, a single poll would outlast such a wait.
@@ -66,17 +68,16 @@ def alert_rules(variables: Variables) -> Data:
     return {"text": text, "wrong": list(wrong), "files": _files(config, text)}
 
 
-def _raised_limits(config: Variables, shortest_wait: int) -> dict[str, int]:
-    """Raise the default limits that one poll would exceed. A user may have set the same value."""
-    raised = {}
-    for name in ("aether_monitoring_leaderless", "aether_monitoring_drain"):
-        if config[name] == options()[name]["default"] and config[name] < shortest_wait:
-            raised[name] = shortest_wait
-            Display().warning(
-                f"{name} has its default of {config[name]}, and counts as {shortest_wait}: at this"
-                " interval, one poll alone would fire the alert. Any other value is used as it is."
-            )
-    return raised
+def _leaderless_limit(config: Variables, shortest_wait: int) -> int:
+    """Raise the default limit if one poll would exceed it. A user may have set the same value."""
+    limit = config[LEADERLESS]
+    if limit != options()[LEADERLESS]["default"] or limit >= shortest_wait:
+        return int(limit)
+    Display().warning(
+        f"{LEADERLESS} has its default of {limit}, and counts as {shortest_wait}: at this"
+        " interval, one poll alone would fire the alert. Any other value is used as it is."
+    )
+    return shortest_wait
 
 
 def _rendered(config: Variables, bridges_gaps: bool) -> Data:

@@ -173,7 +173,7 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
     config = {
         "group": inventory.group,
         "keeper_port": access["keeper_port"],
-        "options": {**options_of(cluster, access["api"]), **paths, "retired": inventory.retired()},
+        "options": {**options_of(cluster, access["api"]), **paths},
         "secret_suffix": suffix,
     }
     key = access["api_key"] or (admin_key(secret) if secret else "")

@@ -6,8 +6,7 @@
 
 The rules are from the runbook ("When to Scale"): scale out if processors are above 70 %, if latency
 rises, or if slices need more nodes. Scale in below 30 %, if the remaining nodes stay below 70 %.
-Use free members first, then add nodes, then use larger ones. The number of nodes frees no heap:
-each keeps the metrics of all.
+Use free members first, then add nodes, then use larger ones. More nodes free no heap.
 """
 
 from __future__ import annotations
@@ -19,11 +18,9 @@ from statistics import fmean
 from typing import Any
 
 from ...basics.findings import WARNING, Finding, Opening, about
-from ..heap import HeapEstimate
-from ..members.refusals import MOST, SMALLEST
+from ...host.config.rc4_node import Node
 from .member_load import BUSY, IDLE, THRESHOLDS, Load, is_overloaded, overload
 from .sizing import (
-    DEVELOPMENT,
     HEAP_WARNING_SHARE,
     MEMORY_SHARE,
     PROFILES,
@@ -70,8 +67,6 @@ def advise(
     profile: str,
     wanted: Mapping[str, int],
     degraded: str,
-    sizes: tuple[int, int] = (1, MOST),
-    history: HeapEstimate | None = None,
     slices: Sequence[SliceLoad] = (),
 ) -> tuple[dict[str, Any], list[Finding]]:
     """Return the result ``advice`` of aether_capacity_info, and its findings.
@@ -79,10 +74,10 @@ def advise(
     ``loads``: one for every member.
     ``profile``: aether_profile, or empty. ``wanted``: artifact -> instances. ``degraded``: why the
     cluster is not healthy, else empty. Then no scaling is advised, nor if no member was measured.
-    ``sizes``: the fewest and the most members that the release runs with.
     """
-    now, (fewest, most) = len(loads), sizes
-    least = fewest if profile == DEVELOPMENT else SMALLEST
+    now = len(loads)
+    least = min(Node.SIZES)
+    most = max(Node.SIZES)
 
     def fitting(count: int) -> int:
         """The next odd number that a cluster may have."""
@@ -118,22 +113,18 @@ def advise(
         and not overload(loads, [load.node for load in loads[fewer:]], restarting=True)
     )
     findings = [finding for load in loads for finding in _of_member(load, profile, now)]
-    findings += history.findings() if history else []
     findings += slow
     has_small_hosts = ("small_host", WARNING) in {(f.code, f.level) for f in findings}
     is_uneven = any(load.is_busy for load in loads) and any(load.is_idle for load in loads)
     same = fitting(now)
-    larger_heap = Decision(UP, same, f"Size up: give the {now} nodes a larger aether_heap.")
     decision = Decision(HOLD, same, f"Hold: {now} nodes.")
     if degraded:
         text = "The cluster is not healthy. Fix this first: %s" % degraded
         findings.insert(0, Finding("degraded", text, level=CRITICAL))
-    elif history and not history.fits:  # a full heap also keeps the processors busy
-        decision = larger_heap
     elif on_free_members:
         decision = _use_free_members(on_free_members, same)
     elif holds["heap_high"] and more <= now:
-        decision = larger_heap
+        decision = Decision(UP, same, f"Size up: give the {now} nodes a larger aether_heap.")
     elif can_shrink:
         removal = REMOVE_NODE.format(",".join(load.node for load in loads[fewer:]))
         decision = Decision(IN, fewer, f"Scale in, from {now} to {fewer} nodes.", plays=[removal])

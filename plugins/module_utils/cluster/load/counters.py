@@ -4,13 +4,13 @@
 
 """A member's counters, and what follows from two readings of them.
 
-Aether's own rates and means cover the whole life of a process (docs/product.md 4).
+Aether's own rates and means cover the whole life of a process (docs/product-rc4.md 8).
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from statistics import median
 
 FEWEST_CALLS = 5  # for a latency that is compared with another
@@ -50,7 +50,7 @@ class Counters:
     """What a member has counted since its start. None for what it does not show."""
 
     at: float  # by the reader's monotonic clock
-    calls: Mapping[str, Calls] | None = None  # by artifact
+    calls: Mapping[str, Calls] = field(default_factory=dict)  # by artifact
     cpu_seconds: float | None = None
     cores: float | None = None  # that its JVM may use
     live_heap: float | None = None  # bytes that have survived a collection
@@ -95,14 +95,12 @@ def usage_between(before: Counters, after: Counters) -> Usage | None:
         cpu_seconds = after.cpu_seconds - before.cpu_seconds
         if cpu_seconds < 0:
             return None
-    calls = None
-    if before.calls is not None and after.calls is not None:
-        calls = {
-            artifact: after.calls.get(artifact, Calls()) - before.calls.get(artifact, Calls())
-            for artifact in sorted({*before.calls, *after.calls})
-        }
-        if any(new.count < 0 for new in calls.values()):
-            return None
+    calls = {
+        artifact: after.calls.get(artifact, Calls()) - before.calls.get(artifact, Calls())
+        for artifact in sorted({*before.calls, *after.calls})
+    }
+    if any(new.count < 0 for new in calls.values()):
+        return None
     return Usage(after.at - before.at, calls, cpu_seconds, after.cores)
 
 
@@ -118,7 +116,7 @@ def combined(periods: Sequence[Usage | None], cpu_limit: float | None = None) ->
     cpu_times = [period.cpu_seconds for period in known if period.cpu_seconds is not None]
     return Usage(
         seconds=sum(period.seconds for period in known),
-        calls=None if known[-1].calls is None else calls,
+        calls=calls,
         cpu_seconds=sum(cpu_times) if len(cpu_times) == len(known) else None,
         cores=min(filter(None, (known[-1].cores, cpu_limit)), default=None),
     )

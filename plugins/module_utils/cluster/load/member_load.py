@@ -44,7 +44,6 @@ class Reading:
     """A member's answers at one moment, or the ``trouble`` why there are none."""
 
     counters: Counters | None = None
-    cpu: float | None = None  # only from an API without counters
     heap: float | None = None  # with garbage
     heap_max: float | None = None
     trouble: Trouble | None = None
@@ -116,7 +115,8 @@ def in_window(node: str, readings: Sequence[Reading], machine: Machine | None = 
         return Load(node, trouble=silent[-1].trouble, **common)
     periods = [_period(before, after) for before, after in zip(readings, readings[1:])]
     usage = combined(periods, machine.cpu_limit if machine else None)
-    cpu = _cpu_without_counters(answered, machine) if usage.cpu is None else usage.cpu
+    host_cpu = machine.cpu if machine else None
+    cpu = host_cpu if usage.cpu is None else usage.cpu
     if cpu is None:
         common.update(samples=0, missed=len(readings))
         hidden = Trouble("not_aether", "it does not show its processor time.")
@@ -133,7 +133,7 @@ def in_window(node: str, readings: Sequence[Reading], machine: Machine | None = 
         latency_rise=milliseconds(rise),
         cores=usage.cores,
         periods=periods,
-        earlier_calls=first.calls if first and first.calls else {},
+        earlier_calls=first.calls if first else {},
         **common,
     )
 
@@ -142,13 +142,6 @@ def _period(before: Reading, after: Reading) -> Usage | None:
     if before.counters and after.counters:
         return usage_between(before.counters, after.counters)
     return None
-
-
-def _cpu_without_counters(readings: Sequence[Reading], machine: Machine | None) -> float | None:
-    if machine and machine.cpu is not None:
-        return machine.cpu
-    reported = [reading.cpu for reading in readings if reading.cpu is not None]
-    return fmean(reported) if reported else None
 
 
 def _heap_without_garbage(readings: Sequence[Reading]) -> float | None:

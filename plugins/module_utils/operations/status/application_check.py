@@ -22,6 +22,7 @@ from ...basics.findings import LABEL, Finding, about
 from ...basics.option_names import named
 from ...cluster.applications.answers import Answered
 from ...cluster.model import Trouble
+from ..applications.configured import member_settings
 from ..session import Session
 from .attention import ITEM, flagged
 
@@ -123,7 +124,7 @@ def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, Reas
     out_of_sync = [member for member in look.ids if member not in look.reliable_ids]
     reasons: dict[str, Reason] = dict.fromkeys(out_of_sync, "not in sync")
     try:
-        settings, troubles = session.slice_rules.member_settings()
+        settings = member_settings(session)
     except AetherError as error:
         return {}, {**reasons, **dict.fromkeys(look.reliable_ids, error.message)}
     ports = {}
@@ -132,4 +133,4 @@ def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, Reas
             ports[own.member] = own.port
         else:  # the default port may be that of another cluster on this host
             reasons[own.member] = "the port is in aether.toml, which this task cannot read"
-    return ports, {**reasons, **troubles}
+    return ports, reasons

@@ -13,20 +13,17 @@ from typing import Any, Protocol
 
 from ...basics.causes import by_cause
 from ...basics.findings import Finding, Opening, about
-from ...cluster.applications.extra_instances import Extra, describe
 from ...cluster.applications.failures import Event
 from ...cluster.applications.placement import given_up, not_activated, unsettled_slice
 from ...cluster.applications.routes import Routing
-from ...cluster.applications.shared_routes import describe_shared_routes
-from ...cluster.applications.stale_entries import BLOCKED, Place
 from ...cluster.look import Look
 from ...cluster.remedies import command_for, play_for
 from ...cluster.report import DAY, WIDTH, short, some
-from ...saving.keepers import Report, is_saved
+from ...saving.keepers import Report
 
 NO_REMEDY = "No playbook fixes this."
 # These pass by themselves, bring their own command, or the next finding's playbook continues.
-NO_DEAD_END = ("moving", "drained", "left_behind", "masked")
+NO_DEAD_END = ("moving", "left_behind", "masked")
 PASSES = "Aether usually corrects this by itself within five minutes. Run status again then."
 GIVEN_UP = "If it stays so, the journals in a support bundle say why."
 NO_KEEPER = (
@@ -46,14 +43,8 @@ NOT_RESTORED = (
     "The cluster lost its state. The keepers of %s restore it when all members are healthy,"
     " provided that most hosts have a copy. Otherwise, restore it yourself."
 )
-SHORT_INTERVAL = (
-    "The short sync interval of an urgent start is still set on %s. With it, a lost majority may"
-    " cost the state, which most hosts have not saved."
-)
-RENEW = (
-    "The playbook below renews it if the collection manages your certificate authority"
-    " (aether_tls_own_ca). Otherwise, first replace the certificate's files yourself."
-)
+RESTART_RENEWS = "A restart gives the node a new one."
+REPLACE_FILE = "Replace that file."
 NEW_AUTHORITY = "It is that of the authority. Renew it, and give it to all nodes and clients."
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
 # Coordinates, paths and options stay whole, so that they can be copied.
@@ -107,8 +98,6 @@ def needs_attention(
     ]
     if not look.holds("majority"):  # until it is back, no member may restart
         return list(members)
-    if any(entry.code == "outdated_node" for entry in members):  # its keeper has to stop, too
-        return list(members)
     of_saving = [] if keepers is None else of_keepers(keepers, look)
     return [*(members or slices), *of_certificates(certificates), *of_saving]
 
@@ -119,9 +108,6 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[Finding]:
     behind = [i for i, r in told.items() if r.trouble or r.is_behind]
     not_copying = [node for node, report in told.items() if report.cannot_copy]
     absent = [node for node in members if node not in reports]
-    # After a lost majority, the keepers restore a saved state whatever the interval is.
-    is_at_risk = any(view.evidence for view in look.reliable) and not is_saved(reports, look)
-    urgent = [node for node, report in told.items() if report.short_interval and is_at_risk]
     code, text = "not_saved", NOT_SAVED
     if look.reliable and not any(view.evidence for view in look.reliable):
         code, text = "not_restored", NOT_RESTORED
@@ -129,7 +115,6 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[Finding]:
         *of_nodes("no_keeper", absent, NO_KEEPER),
         *of_nodes(code, behind, text),
         *of_nodes("not_copied", not_copying, NOT_COPIED),
-        *of_nodes("short_interval", urgent, SHORT_INTERVAL),
     ]
 
 
@@ -139,10 +124,11 @@ def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[Finding]:
     for known in certificates:
         days, renewal = known["seconds_left"] / DAY, known.get("renewal")
         if renewal in ("DUE", "FAILED") or days < RENEWAL_OVERDUE and renewal != "BY_HAND":
-            code = "own_certificate" if "file" in known else "node_certificate"
-            how = RENEW
+            code, how = "node_certificate", RESTART_RENEWS
             if known.get("is_authority"):
                 code, how = "authority_certificate", NEW_AUTHORITY
+            elif "file" in known:
+                code, how = "own_certificate", REPLACE_FILE
             name = known.get("file") or known["node"]
             opening = Opening("The certificate of {names}")
             found.append(about(name, code, f"ends in {days:.1f} days.", opening, remedy=how))
@@ -155,13 +141,12 @@ def of_slices(
     removed: Mapping[str, Event],
     failed: Mapping[str, Event],
     saved: bool,
-    blocked: Collection[Place] = (),
 ) -> list[Finding]:
     """What helps slices that do not run as wanted.
 
     ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
     ``removed``, ``failed``: blueprints that the product has removed and slices that do not start
-    (failures.py). ``saved``: keepers have the former blueprint. ``blocked``: of stale_entries.py.
+    (failures.py). ``saved``: keepers have the previous blueprint.
     """
     found = []
     for blueprint, event in sorted(removed.items()):
@@ -183,9 +168,6 @@ def of_slices(
                 event = failed[artifact]
                 why = f"It does not start on {event.node} ({event.reason})."
                 why += " Deploy a version that starts."
-            elif nodes := [node for name, node in blocked if name == artifact]:
-                code = "stale_entry"
-                why = f"{BLOCKED % ('instance', ', '.join(nodes))} A member must restart."
             elif artifact in given_up(look) or not_activated(look):
                 code, why = "given_up", GIVEN_UP
             elif wanted > room:
@@ -196,26 +178,20 @@ def of_slices(
     return found
 
 
-def of_routes(routing: Routing, can_share: bool) -> list[Finding]:
-    delivery = routing.delivery
+def of_routes(routing: Routing) -> list[Finding]:
+    """Find what keeps requests and messages from their slices."""
     sentences_by_code = {
         "lost_routes": replace(routing, unread={}).route_problems(),
         "unread_routes": Routing(unread=routing.unread).route_problems(),
-        "shared_route": describe_shared_routes(routing.routes) if can_share else [],
-        "unsubscribed": delivery.repairable_problems(),
-        "misdirected": delivery.publisher_problems(),
-        "unread_subscriptions": delivery.unknowns(),
+        "unsubscribed": [sentence for _artifact, sentence in sorted(routing.unsubscribed.items())],
     }
     return [flagged(code, text) for code, texts in sentences_by_code.items() for text in texts]
 
 
-def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
+def route_lines(routing: Routing) -> list[str]:
     """Describe what costs no request now, but is not as it should be."""
-    lines = describe(extras)
     at_risk = sorted(map(short, routing.at_risk()))
-    if at_risk:
-        lines.append(f"Routes at risk, known on one host only: {some(at_risk)}.")
-    return lines
+    return [f"Routes at risk, known on one host only: {some(at_risk)}."] if at_risk else []
 
 
 def attention_lines(found: Sequence[Finding], command: str) -> list[str]:

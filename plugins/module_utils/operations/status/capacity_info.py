@@ -14,18 +14,14 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import WARNING, Finding
 from ...basics.option_names import named
 from ...basics.options import options
-from ...cluster.heap import HeapEstimate
 from ...cluster.load.capacity import ADD_NODE, CRITICAL, LEVELS, OK, advise
 from ...cluster.load.member_load import Load, Machine, milliseconds
 from ...cluster.load.sizing import PROFILES
 from ...cluster.load.slice_load import SliceLoad, slice_loads
 from ...cluster.look import Look
 from ...cluster.members.host import Host, read_hosts
-from ...cluster.members.refusals import MOST
 from ...cluster.remedies import command_for
 from ...cluster.report import columns
-from ...host.config.rc4_node import Node
-from ..heap import estimate_heap
 from ..measuring import measure
 from ..session import Session, common_result
 from .lost_members import outdated_line
@@ -61,14 +57,9 @@ def run(params: Options, session: Session) -> Data:
     look = session.look()
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)
-    history = estimate_heap(session)
-    sizes = min(Node.SIZES), max(Node.SIZES)
-    report, findings = capacity_report(
-        look, loads, params["profile"], sizes, history, params["command"]
-    )
+    report, findings = capacity_report(look, loads, params["profile"], params["command"])
     advice = report["advice"]
     result = common_result(session, look, **report)
-    result["history"] = history.as_data() if history else None
     if advice["cpu"] is None:
         why = in_words(load.trouble.of(load.node) for load in loads if load.trouble)
         text = "No member could be measured, so there is no advice: %s" % why
@@ -87,21 +78,18 @@ def capacity_report(
     look: Look,
     loads: Sequence[Load],
     profile: str | None,
-    sizes: tuple[int, int] = (1, MOST),
-    history: HeapEstimate | None = None,
     command: str = COMMAND,
 ) -> tuple[Data, list[Finding]]:
     """Return the result that aether_capacity_info and _aether_plan_info share, and its findings."""
     slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
     wanted = look.layout.targets
-    advice, findings = advise(loads, profile or "", wanted, degraded, sizes, history, slices)
+    advice, findings = advise(loads, profile or "", wanted, degraded, slices)
     table = outdated_line(look) + columns([(*OF_NODE, *OF_HOST), *map(_member_row, loads)])
     if slices:
         table += ["", *columns([OF_SLICE, *map(_slice_row, slices)])]
     table += ["", advice["sentence"], *_what_to_type(advice, slices, command)]
     table += [OF_FORMULA, advice["formula"]] if advice["formula"] else []
-    table += [history.sentence()] if history and history.fits else []  # else it is a finding
     for cause in by_cause(findings):
         label = "note" if cause.level == OK else cause.level
         table.append(f"- {label}: {cause.sentence}")

@@ -68,29 +68,17 @@ def guest_lines(hosts: Sequence[Host]) -> list[str]:
     ]
 
 
-def _unread_certificates(hosts: Sequence[Host]) -> list[str]:
-    findings = [
-        Finding("certificate", f"the certificates were not compared. {reason}", node=host.id)
-        for host in hosts
-        if host.state.active and (reason := host.wanted.unread_certificates)
-    ]
-    return [finding.sentence for finding in merged(findings)]
-
-
 def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
     """Lines about what was left out."""
-    members = [host for host in hosts if not host.retired]
-    left = [host for host in members if not host.is_compared]
-    of_certificates = _unread_certificates(members)
+    left = [host for host in hosts if not host.is_compared]
     if not left:
         text = "The JARs on the hosts were not compared: this task does not reach their disks."
-        return of_certificates if has_disks else [text, *of_certificates]
+        return [] if has_disks else [text]
     reasons = [host.not_seen for host in left if host.not_seen]
     why = next(iter(reasons), "the playbook has not looked there as root")
     which = "The host of %s was" % ", ".join(host.id for host in left)
     return [
         "%s not compared with the inventory (%s)."
-        % ("The hosts were" if left == members else which, why),
+        % ("The hosts were" if len(left) == len(hosts) else which, why),
         "So 'can lose' is true only if the peer lists there have the present addresses.",
-        *of_certificates,
     ]

@@ -48,16 +48,14 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
     questions = {
         subset: tells[subset][1]
         for subset in wanted
-        if subset in tells and tells[subset][0] == "cluster"
+        if subset not in known and tells[subset][0] == "cluster"
     }
     answers, silent = ask_each(session, look.reliable_ids or answering, questions)
     for subset in wanted:
         if subset in known:
             continue
         document[subset] = answers.get(subset)
-        if subset not in tells:
-            troubles.append("The API '%s' does not show %s." % (session.dialect.NAME, subset))
-        elif not answering:
+        if not answering:
             troubles.append("No member answers, so %s could not be read." % subset)
         elif subset in silent:
             troubles.append("%s could not be read: %s" % (subset, silent[subset]))
@@ -65,7 +63,7 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
             told, failed = ask_members(session, answering, tells[subset][1])
             document[subset] = [{"node": node, **entry} for node, entry in told.items()]
             troubles += ["%s could not be read: %s" % (subset, why) for why in failed.values()]
-    if document.get("metrics") and session.dialect.HAS_COUNTERS:
+    if document.get("metrics"):
         leave(3 * SHORT_WINDOW)  # the last poll of a wait has less time than the window
         loads = {load.node: load for load in measure(session, look, answering, {})}
         document["metrics"] = [_measured(gauges, loads) for gauges in document["metrics"]]

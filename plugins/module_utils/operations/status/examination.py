@@ -19,21 +19,17 @@ from ...cluster.applications.count_rule import VARIABLE, describe_changes
 from ...cluster.applications.failures import Event, not_started, removed_by_product
 from ...cluster.applications.migrations import holding, in_effect
 from ...cluster.applications.routes import Routing
-from ...cluster.applications.stale_entries import blocking
 from ...cluster.look import Look
 from ...cluster.members.host import Host
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers
 from ...saving.versions import Report
 from ..applications.count_plan import count_members, plan_counts, rule_of
-from ..applications.own_counts import doubtful_subscribers
-from ..applications.released import unfinished_deployments
+from ..applications.held_counts import unheld_counts
+from ..applications.released import read_downgraded, unfinished_deployments
 from ..data.whole_copies import wait_for_copies
-from ..generation import Generation
-from ..heap import estimate_heap
 from ..members.plan.comparison import Comparison
 from ..members.plan.hung_nodes import with_causes
-from ..route_security import read_open_routes, read_stored_overrides
 from ..routes import confirmed_routing
 from ..session import Session
 from .application_check import ApplicationCheck
@@ -46,13 +42,17 @@ from .attention import (
     with_plays,
 )
 from .compared_hosts import stale_locks, with_hosts
-from .drains import with_ends_of_drains
-from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
+from .host_history import (
+    of_april_builds,
+    of_crashes,
+    of_saved_states,
+    of_strangers,
+    with_identities,
+)
 from .lost_members import without_effects
 from .lost_states import with_lost_states
 from .member_advice import of_changes, of_members
 from .open_matters import of_unset_overrides, of_warnings
-from .peer_lists import with_peer_lists
 from .tls_change import with_tls_change
 
 NOT_STOPPED = (
@@ -69,7 +69,7 @@ DAMAGE_SHOWS = 45.0  # seconds until a damaged copy can be told from one that ca
 
 @dataclass
 class Examination:
-    """Each property asks the cluster once. ``workers``: nodes that Aether has made workers."""
+    """Each property asks the cluster once."""
 
     params: Options
     session: Session
@@ -78,19 +78,11 @@ class Examination:
     compared: Comparison
     application: ApplicationCheck
     certificates: Sequence[Data]
-    workers: Sequence[str]
 
     @cached_property
     def keepers(self) -> dict[str, Report] | None:
         """None if they are not asked."""
-        is_asked = self.params["keeper_port"] and self.session.dialect.SHOWS_STATE
-        return _keepers(self.params, self.session) if is_asked else None
-
-    @cached_property
-    def generation(self) -> Generation:
-        jars = [host.state.current_jar.get("generation", "") for host in self.hosts]
-        jars += [report.generation for report in (self.keepers or {}).values()]
-        return self.session.generation_also_if_down(self.look, jars)
+        return _keepers(self.params, self.session) if self.params["keeper_port"] else None
 
     @cached_property
     def events(self) -> Sequence[Event]:
@@ -105,10 +97,6 @@ class Examination:
         return confirmed_routing(self.session)
 
     @cached_property
-    def open_routes(self) -> list[str]:
-        return read_open_routes(self.session)
-
-    @cached_property
     def unfinished(self) -> list[str]:
         return [UNFINISHED % version for version in unfinished_deployments(self.session)]
 
@@ -120,6 +108,8 @@ class Examination:
 
     def advise(self) -> list[Finding]:
         """List what needs attention, the most urgent first, with the playbook for each."""
+        if not self.look.answering and (refusals := of_april_builds(self.hosts)):
+            return refusals
         if self.standby.is_stopped:  # every playbook leaves it so
             running = [view.id for view in self.look.answering]
             to_fix = of_nodes("not_stopped", running, NOT_STOPPED)
@@ -129,19 +119,15 @@ class Examination:
 
     def _findings(self) -> list[Finding]:
         session, hosts, compares = self.session, self.hosts, self.params["compare"]
-        first = [
+        findings = [
             *(stale_locks(hosts) if compares else ()),  # the lock refuses the other remedies
             *of_crashes(hosts),  # a start does not help such a member for long
             *with_hosts(self._of_cluster(), self.compared, self.look),
             *of_unset_overrides(session),
             *of_warnings(session, self.look),
-            *(flagged("open_route", sentence) for sentence in self.open_routes),
-            *(flagged("security_overrides", text) for text in read_stored_overrides(session)),
-            *(_lowered(session, hosts) or _count_drift(session, self.params)),
+            *_count_drift(session, self.params),
         ]
-        findings = with_ends_of_drains(first, hosts, self.params["command"])
         if compares:
-            findings += _small_heap(session, self.look)
             findings += [*of_strangers(self.look), *of_saved_states(hosts)]
         # Last, because each other finding may be the cause of failed requests.
         unfinished = [flagged("unfinished_deploy", text) for text in self.unfinished]
@@ -155,7 +141,7 @@ class Examination:
         members = of_members(explained, hosts_up)
         return [
             *needs_attention(self.look, members, slices, self.certificates, self.keepers),
-            *of_routes(self.routing, self.session.slice_rules.can_share_routes()),
+            *of_routes(self.routing),
             *of_changes(self.look),
             *self._of_copies(),
         ]
@@ -171,19 +157,18 @@ class Examination:
         session, look = self.session, self.look
         failed = not_started(self.events)
         is_saved = any(report.version for report in (self.keepers or {}).values())
-        blocked = blocking(session.entries.unloaded, look)
         findings = _held(session) or of_slices(
-            look, session.entries.notes, self.removed, failed, is_saved, blocked
+            look, session.entries.notes, self.removed, failed, is_saved
         )
         with suppress(AetherError):  # the table shows a member that does not answer
-            downgraded = session.generation.members.downgraded(session)
+            downgraded = read_downgraded(session)
             findings += [flagged("downgraded", sentence) for sentence in downgraded.values()]
         return findings
 
     def _with_causes(self, findings: list[Finding]) -> list[Finding]:
         """Put what the hosts explain in the place of its effects."""
         look, hosts = self.look, self.hosts
-        named = with_peer_lists(with_identities(findings, look, hosts), look, hosts)
+        named = with_identities(findings, look, hosts)
         ordered = sorted(without_effects(named), key=lambda entry: entry.code != "not_in_inventory")
         return with_lost_states(with_tls_change(ordered, look, hosts), look, hosts)
 
@@ -211,17 +196,6 @@ def _held(session: Session) -> list[Finding]:
     ]
 
 
-def _lowered(session: Session, hosts: Sequence[Host]) -> list[Finding]:
-    """What drains have lowered, and not restored. Only the notes on the hosts show it."""
-    if not any(host.state.has_drains for host in hosts):
-        return []
-    try:
-        sentences = session.generation.members.lowered_counts(session)
-    except AetherError as error:
-        return [flagged("unreadable_drain", error.message)]
-    return [flagged("lowered", sentence) for sentence in sentences]
-
-
 def _count_drift(session: Session, params: Options) -> list[Finding]:
     """More instances than the inventory asks for are no drift: the autoscaler adds some."""
     if reason := params["unusable"].get("slice_instances"):
@@ -237,18 +211,9 @@ def _count_drift(session: Session, params: Options) -> list[Finding]:
     mistakes = [*(refusal.sentence for refusal in plan.ruled.refusals), *plan.ruled.warnings]
     to_fix = [flagged("slice_instances", sentence) for sentence in mistakes]
     higher = plan.to_raise(len(session.last.layout.on_duty))
-    for source, counts in ((VARIABLE, plan.ruled.counts), ("The blueprint", plan.own)):
-        changes = describe_changes(plan.running, {a: n for a, n in higher.items() if a in counts})
-        if changes:
-            to_fix.append(
-                flagged("fewer_instances", f"{source} asks for more instances: {changes}.")
-            )
+    ruled = {artifact: count for artifact, count in higher.items() if artifact in plan.ruled.counts}
+    if changes := describe_changes(plan.running, ruled):
+        to_fix.append(flagged("fewer_instances", f"{VARIABLE} asks for more instances: {changes}."))
     with suppress(AetherError):  # the blueprints could be read a moment ago
-        to_fix += session.slices.unheld_counts({**doubtful_subscribers(session), **plan.counts})
+        to_fix += unheld_counts(session, plan.counts)
     return to_fix
-
-
-def _small_heap(session: Session, look: Look) -> list[Finding]:
-    """Without a majority, no member may restart."""
-    history = estimate_heap(session) if look.holds("majority") else None
-    return history.findings() if history else []

@@ -11,7 +11,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data
-from ...basics.findings import Finding
+from ...basics.findings import Finding, about
+from ...basics.release import ALPHA, Release, refusal
 from ...cluster.look import Look
 from ...cluster.members.host import Host
 from ...cluster.quorum import majority
@@ -40,10 +41,20 @@ def with_identities(others: Sequence[Finding], look: Look, hosts: Sequence[Host]
     return [*causes, *(entry for entry in others if entry.code not in misleading)]
 
 
+def of_april_builds(hosts: Sequence[Host]) -> list[Finding]:
+    """Name the hosts with the JAR of an April build. No playbook starts their nodes."""
+    jars = {host.id: host.state.current_jar for host in hosts}
+    return [
+        about(node, "release", refusal("is installed with", Release(**jar)), node=node)
+        for node, jar in jars.items()
+        if jar.get("generation") == ALPHA
+    ]
+
+
 def of_strangers(look: Look) -> list[Finding]:
-    """A node that the peer lists still have is a finding of its own, unless it is retired."""
+    """A node that the peer lists still have is a finding of its own."""
     connected = {node for view in look.answering for node in view.peers}
-    listed = {node for view in look.answering for node in view.core_nodes} - set(look.retired)
+    listed = {node for view in look.answering for node in view.core_nodes}
     return of_nodes("connected_stranger", sorted(connected - listed - set(look.ids)), STRANGER)
 
 
@@ -64,7 +75,7 @@ def of_saved_states(hosts: Sequence[Host]) -> list[Finding]:
     for host in hosts:
         for state in host.state.saved_states.get("passed_over", ()):
             copies[state["number"]].append((host.host, state))
-    needed = majority(sum(not host.retired for host in hosts))
+    needed = majority(len(hosts))
     return [_damaged(*same[0]) for same in copies.values() if len(same) >= needed]
 
 

@@ -10,11 +10,10 @@ It fails only if a condition of ``wait_for`` is not met in time.
 from __future__ import annotations
 
 import time
-from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...api.node_release import OF_APRIL, of_node
+from ...api.node_release import of_node
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...basics.query import Query
@@ -23,14 +22,13 @@ from ...cluster.applications.placement import SETTLING, not_activated, unsettled
 from ...cluster.applications.slice_plan import has_shown_minimum
 from ...cluster.applications.slice_table import imbalance, slice_table
 from ...cluster.look import Look
-from ...cluster.members.host import Host, read_hosts
+from ...cluster.members.host import read_hosts
 from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
 from ...saving.keepers import sentence
 from ..applications.count_plan import RULE_SPEC
 from ..applications.released import read_held_slices
 from ..members.plan.comparison import Comparison, compare
 from ..members.quorum_check import holds
-from ..route_security import CONSENT_SPEC
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
 from .application_check import check_application, refuse_wrong_request
@@ -48,7 +46,6 @@ ARGUMENT_SPEC = {
     **options(settle_timeout=0.0, wait_for=[], timeout=60.0, keeper_port=0),
     **options(command="ansible-playbook", compare=False, moved=[]),
     **options("dict", hosts=[]),
-    **CONSENT_SPEC,
     "gather": {
         "type": "list",
         "elements": "str",
@@ -88,10 +85,7 @@ def run(params: Options, session: Session) -> Data:
             look = session.look()
         compared = compare(session, look, hosts) if params["compare"] else Comparison()
         look = replace(look, moved=(*params["moved"], *compared.moved))
-        # A healthy cluster is not asked for nodes that the product made workers.
-        is_asked = look.reliable and not look.holds("complete")
-        more = {"workers"}.intersection(session.dialect.TELLS if is_asked else ())
-        document, troubles = gather(session, look, [*subsets, *more])
+        document, troubles = gather(session, look, subsets)
         partly = bool(troubles) or not look.holds("majority")  # as also without a leader
         untrue = ["%s is false" % c.expression for c in conditions if not c.holds(document, partly)]
         looks.append((look, compared, document, troubles, untrue))
@@ -103,10 +97,7 @@ def run(params: Options, session: Session) -> Data:
     look, compared, document, troubles, untrue = looks[-1]
     application = check_application(session, params)
     certificates = _certificates(params, document)
-    workers = sorted(set(document.pop("workers", None) or ()).intersection(look.ids))
-    examined = Examination(
-        params, session, look, hosts, compared, application, certificates, workers
-    )
+    examined = Examination(params, session, look, hosts, compared, application, certificates)
     result = _result(examined, document, waited)
     result["troubles"] = troubles
     with failing_with(lambda: result):
@@ -118,21 +109,11 @@ def run(params: Options, session: Session) -> Data:
         return {**result, "answer": query.ask(document)} if query else result
 
 
-def _release(session: Session, look: Look, hosts: Sequence[Host]) -> str:
-    """What the members that answer run. Empty if they do not show it.
-
-    The JAR on a host tells releases apart whose nodes give the same answers.
-    """
+def _release(session: Session, look: Look) -> str:
+    """Name the Aether versions of the members that answer. Empty if they do not show one."""
     ids = [view.id for view in look.answering]
     shown = session.client.ask_all(lambda i: of_node(session.client, session.endpoint_of(i)), ids)
-    jars = {host.id: host.state.current_jar for host in hosts}
-    names = set()
-    for node, release in zip(ids, shown):
-        if release:
-            jar = jars.get(node, {})
-            is_same = release == OF_APRIL and jar.get("generation") == release.generation
-            names.add(jar["name"] if is_same else release.name)
-    return "; ".join(sorted(names))
+    return "; ".join(sorted({release.name for release in shown if release}))
 
 
 def _certificates(params: Options, document: Data) -> list[Data]:
@@ -148,9 +129,8 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
     params, session, look = examined.params, examined.session, examined.look
     advised = examined.advise()
     keepers = examined.keepers or {}
-    extras = session.slices.extra_instances()
     is_stopped = examined.standby.is_stopped and not look.answering
-    release = _release(session, look, examined.hosts)
+    release = _release(session, look)
     table = [
         *outdated_line(look),
         *([] if is_stopped else status_table(look)),
@@ -158,7 +138,7 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         *([VERSION_LINE % release] if release else []),
         *filter(None, [sentence(keepers), certificate_line(examined.certificates)]),
         *([] if is_stopped else examined.application.lines()),
-        *route_lines(examined.routing, extras),
+        *route_lines(examined.routing),
         *(not_compared(examined.hosts, bool(session.disks)) if params["compare"] else []),
         *guest_lines(examined.hosts),
         *attention_lines(advised, params["command"]),
@@ -168,7 +148,6 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         for member, report in keepers.items()
         if report.version
     }
-    routes = {"extra_instances": sorted(extras), "open": examined.open_routes}
     return common_result(
         session,
         look,
@@ -191,7 +170,7 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         settled=document["settled"],
         unsettled=unsettled(look),
         unfinished_deployments=examined.unfinished,
-        routes={**examined.routing.as_data(), **routes},
+        routes=examined.routing.as_data(),
         has_minimum=document["settled"]
         or has_shown_minimum(look, look.layout.targets, read_held_slices(session)),
         not_activated=not_activated(look),

@@ -56,4 +56,4 @@ def _needed_but_unreached(run: RestartRun, hosts: Sequence[Host]) -> list[str]:
     """The playbook does without the members that its options remove as dead."""
     removed = run.options.get("aether_remove", "").replace(",", " ").split()
     dead = removed if "aether_remove_dead" in run.options else []
-    return [host.host for host in hosts if not (host.is_reached or host.retired or host.id in dead)]
+    return [host.host for host in hosts if not (host.is_reached or host.id in dead)]

@@ -119,7 +119,10 @@ def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     dead = sorted(map(name_in, look.absent))
     if len(look.ids) in Node.SIZES and not new:
         return removal(dead)
-    return replacement(dead, new, needs_old_ids=len(dead) > 1)
+    return replacement(
+        dead,
+        new,
+    )
 
 
 def _down(look: Look) -> list[str]:
@@ -133,10 +136,10 @@ def _unhealthy(look: Look, new: Collection[str]) -> list[Finding]:
     for reason in look.reasons:
         code = reason.code
         remedy = ""
-        if code not in REMEDIES or code in (*OF_SETUP, "down", "lists_differ"):
+        if code not in REMEDIES or code in (*OF_SETUP, "down"):
             continue
         if not play_for(code):
             remedy = ENDS if code == "not_on_duty" else STOP_IT
         if reason.node not in new:
-            causes.setdefault(reason.node, replace(reason, code=code, remedy=remedy))
+            causes.setdefault(reason.node, replace(reason, remedy=remedy))
     return list(causes.values())

@@ -17,11 +17,11 @@ from ...basics.options import options, with_defaults
 from ...cluster.applications.placement import unsettled
 from ...cluster.look import Look
 from ...cluster.members.host import Host, read_hosts
+from ...cluster.members.planner import plan_members
 from ...cluster.report import status_table
 from ..members.plan import plan_info
-from ..members.plan.hosts import disk_lists, wanted
+from ..members.plan.hosts import wanted
 from ..members.plan.plan_checks import silent
-from ..members.plan.steps import generation_to_start
 from ..session import Session, common_result
 from .document import SUBSETS, gather
 
@@ -35,7 +35,6 @@ ARGUMENT_SPEC: Data = {
 def run(params: Options, session: Session) -> Data:
     hosts = read_hosts(params["hosts"])
     session.watches = True
-    session.disk_lists = disk_lists(hosts)
     look = session.look()
     document, troubles = gather(session, look, SUBSETS)
     return common_result(
@@ -51,22 +50,20 @@ def run(params: Options, session: Session) -> Data:
         },
         document=document,
         troubles=troubles,
-        steps=left_to_do(params, session, look, hosts),
+        steps=left_to_do(params, look, hosts),
         unsettled=unsettled(look),
     )
 
 
-def left_to_do(params: Options, session: Session, look: Look, hosts: list[Host]) -> list[str]:
+def left_to_do(params: Options, look: Look, hosts: list[Host]) -> list[str]:
     """The steps until the members are as the inventory says. They show how far a change came."""
-    options = with_defaults(plan_info.ARGUMENT_SPEC, **params, allow_even=True, allow_small=True)
+    options = with_defaults(plan_info.ARGUMENT_SPEC, **params)
     options["confirmed_dead"] = [params["replace"]] if params["replace"] else []
     change = "remove" if params["remove"] else "replace" if params["replace"] else "add"
     want = wanted({**options, "change": change}, hosts)
-    on_hosts = [generation_to_start(hosts, "start", False)]
-    members = session.generation_also_if_down(look, on_hosts).members
-    plan = members.order(look, want)
+    plan = plan_members(look, want)
     if plan.done:
-        plan = members.order(look, replace(want, change="upgrade"))
+        plan = plan_members(look, replace(want, change="upgrade"))
     if any(refusal.code == "no_majority" for refusal in plan.refusals):
         return ["First the cluster needs its majority again."]
     found = [refusal.sentence for refusal in silent(hosts, look, plan)]

@@ -14,6 +14,7 @@ from aether.basics.errors import AetherError
 from aether.cluster.look import Look
 from aether.cluster.members.ids import name_in
 from aether.cluster.model import View
+from aether.cluster.report import node_id
 
 
 class Addresses:
@@ -22,7 +23,7 @@ class Addresses:
     def __init__(self, configured: Sequence[Endpoint]):
         self._configured = {str(endpoint.name): endpoint for endpoint in configured}
         self._current = dict(self._configured)
-        self._starts: dict[str, object] = {}  # of each member, as of its last answer
+        self._ids: dict[str, str | None] = {}  # the id of each member, as of its last answer
 
     @property
     def endpoints(self) -> tuple[Endpoint, ...]:
@@ -36,7 +37,7 @@ class Addresses:
         """
         answering = {view.id: view for view in views if view.answers and view.node_id == view.name}
         for node, view in answering.items():
-            self._starts[node] = view.processes.own if view.processes else _start_of(node, view)
+            self._ids[node] = node_id(view)
         chosen = {**self._configured, **{n: e for n, e in self._current.items() if n in listed}}
         for endpoint in self._usable(told):
             node = str(endpoint.name)
@@ -54,14 +55,14 @@ class Addresses:
         return {node for node in silent if node in replaced or self._is_unknown(look, node)}
 
     def _is_unknown(self, look: Look, node: str) -> bool:
-        if node not in self._starts:
+        if node not in self._ids:
             return node not in self._configured
         view = look.view(node)
         if view and view.trouble and view.trouble.kind != "down":
             return False
         # It has started since its last answer, and not at this address: its host was replaced.
-        starts = {_start_of(node, other) for other in look.views_with_state} - {None}
-        return bool(starts) and self._starts[node] not in starts
+        ids = {_live_id(node, other) for other in look.views_with_state} - {None}
+        return bool(ids) and self._ids[node] not in ids
 
     def _usable(self, texts: Iterable[str]) -> list[Endpoint]:
         """The key goes to these addresses, so keepers cannot turn TLS off."""
@@ -73,8 +74,7 @@ class Addresses:
         return [each for each in endpoints if each.name and each.url.partition(":")[0] in schemes]
 
 
-def _start_of(node: str, view: View) -> object:
-    """Return what changes with each start of a member: its id, or when it went on duty."""
-    if view.processes is None:
-        return view.lifecycle_at.get(node)
-    return next((each for each in view.processes.live if name_in(each) == node), None)
+def _live_id(node: str, view: View) -> str | None:
+    """Return the id under which another member hears this one."""
+    live = view.processes.live if view.processes else ()
+    return next((each for each in live if name_in(each) == node), None)

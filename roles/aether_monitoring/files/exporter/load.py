@@ -44,8 +44,6 @@ def of_counters(
     if usage:
         yield "aether_cpu_usage_ratio", combined([usage], cpu_limit).cpu, view.id
         yield "aether_request_latency_seconds", usage.latency, view.id
-    if counters.calls is None:
-        return
     # A counter starts at 0, or Prometheus would miss the first calls.
     uncalled = {each.artifact: Calls() for each in view.instances if each.node == view.id}
     for artifact, calls in {**uncalled, **counters.calls}.items():
@@ -55,11 +53,9 @@ def of_counters(
         yield "aether_slice_call_seconds_total", calls.seconds, *labels
 
 
-def of_gauges(node: str, load: Mapping[str, Any], has_counters: bool) -> Iterator[Sample]:
-    """Aether's cpu.usage is the host's load average. An API without counters has nothing better."""
+def of_gauges(node: str, load: Mapping[str, Any]) -> Iterator[Sample]:
+    """Aether's cpu.usage is the host's load average."""
     yield "aether_host_load_ratio", load["cpu"], node
-    if not has_counters:
-        yield "aether_cpu_usage_ratio", load["cpu"], node
     yield "aether_heap_usage_ratio", load["heap"], node
     yield "aether_heap_max_bytes", load["heap_max"], node
     if load["heap"] and load["heap_max"]:

@@ -18,7 +18,6 @@ BY_LABELS = {
         "aether_member_healthy": "1: ready, with a quorum, in sync, and led",
         "aether_member_leads": "1: the member is the leader",
         "aether_member_ended": "1: its process has ended, and no new one answers yet",
-        "aether_member_lifecycle_since_timestamp_seconds": "When that state began",
         "aether_member_answer_seconds": "Time that the member took to answer",
         "aether_cpu_usage_ratio": "The node's own share of its cores, since the previous poll",
         "aether_cpu_cores": "Number of cores that its JVM may use",
@@ -37,7 +36,7 @@ BY_LABELS = {
         "aether_member_trouble": "1 for the reason why a member cannot be asked, such as hanging",
     },
     "node state": {
-        "aether_member_lifecycle": "1 for its lifecycle state, such as ON_DUTY or DRAINING",
+        "aether_member_lifecycle": "1 for its lifecycle state, ON_DUTY or DRAINING",
     },
     "node file": {
         "aether_certificate_left_seconds": "Until a certificate of a member or file expires",
@@ -75,7 +74,7 @@ BY_LABELS = {
         "aether_slice_wanted_instances": "Wanted instances of a slice",
         "aether_slice_active_instances": "Active instances on members that answer",
         "aether_slice_routes_at_risk": "1: its routes are known on only one of its hosts",
-        "aether_slice_loses_messages": "1: its subscription is lost, or its topic name is wrong",
+        "aether_slice_loses_messages": "1: it lacks a consumer of a stream, or a scheduled task",
     },
     "artifact node": {
         "aether_slice_lost_routes": "Routes of a slice that the member answers with 404",

@@ -10,30 +10,20 @@ from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from aether.basics.release import RC4
 from aether.cluster.look import Look
+from aether.cluster.report import node_id
 from aether.saving.versions import Report
 
 from .roster import KeepersWord
-
-SLACK = 2.0  # seconds; an uptime is rounded down, and arrives late
 
 
 @dataclass(frozen=True)
 class Process:
     """A node's process, as of its last answer."""
 
-    uptime: float
-    seen_at: float  # by the monotonic clock
+    node_id: str
     was_in_sync: bool
     may_be_stopped: bool  # a playbook has held the lock since that answer
-    node_id: str  # empty unless each process has its own
-
-    def has_ended(self, node_id: str, uptime: float, now: float) -> bool:
-        """In a crash loop, each poll may meet another process of a higher age."""
-        if node_id:
-            return node_id != self.node_id
-        return uptime < self.uptime or uptime + SLACK < now - self.seen_at
 
 
 class Restarts:
@@ -56,7 +46,7 @@ class Restarts:
         if keepers.is_locked:
             self._planned.update(self._runs, reports)
         for node, report in reports.items():
-            if report.generation != RC4 or not report.run:
+            if not report.run:
                 continue
             has_restarted = self._runs.get(node, report.run) != report.run
             self._of_services[node] += has_restarted and node not in self._planned
@@ -64,23 +54,20 @@ class Restarts:
             if not keepers.is_locked:
                 self._planned.discard(node)
 
-    def follow(self, look: Look, keepers: KeepersWord, now: float) -> None:
-        """Take in one poll that began at ``now``."""
+    def follow(self, look: Look, keepers: KeepersWord) -> None:
+        """Take in the ids of one poll. Each process has its own."""
         if keepers.is_locked:
             processes = self._processes.items()
             self._processes = {node: replace(each, may_be_stopped=True) for node, each in processes}
         for view in look.answering:
-            node_id = view.processes.own if view.processes else ""
-            if view.uptime is None and not node_id:  # a joiner without a seat may show only its id
-                continue
-            uptime = view.uptime or 0
+            own_id = str(node_id(view))
             is_in_sync = look.members[view.id].in_sync
             previous = self._processes.get(view.id)
-            if previous and previous.has_ended(node_id, uptime, now):
+            if previous and previous.node_id != own_id:
                 self._of_processes[view.id] += _is_unplanned(previous, keepers)
             elif previous:
                 is_in_sync = is_in_sync or previous.was_in_sync
-            self._processes[view.id] = Process(uptime, now, is_in_sync, keepers.is_locked, node_id)
+            self._processes[view.id] = Process(own_id, is_in_sync, keepers.is_locked)
 
 
 def _is_unplanned(ended: Process, keepers: KeepersWord) -> bool:

@@ -56,14 +56,13 @@ class Roster:
     new node before it starts, and some still name an old one after it has stopped.
     """
 
-    def __init__(self, configured: Sequence[str], retired: Sequence[str]):
+    def __init__(self, configured: Sequence[str]):
         self._configured = tuple(configured)
-        self._retired = frozenset(retired)
         self._joined = set(configured)
         self._lists: dict[str, frozenset[str]] = {}  # the last one of each member
         self._dropped: dict[str, frozenset[str]] = {}  # by member, what its earlier lists had
         self._stopping: set[str] = set()  # they ran when a playbook announced that they leave
-        self._stopped: set[str] = set()  # and they are still in the lists, as with keep_lists
+        self._stopped: set[str] = set()  # and they are still in the lists
         self._running: set[str] = set()
 
     @property
@@ -73,13 +72,13 @@ class Roster:
 
     @property
     def members(self) -> tuple[str, ...]:
-        leaving = self._stopping.union(self._stopped, self._retired, *self._dropped.values())
+        leaving = self._stopping.union(self._stopped, *self._dropped.values())
         return tuple(sorted(self._running | (self._joined - leaving))) or self._configured
 
     @property
     def others(self) -> tuple[str, ...]:
         """The ids in peer lists that are no members. They still count for the majority."""
-        return tuple(sorted((self.listed | self._retired).difference(self.members)))
+        return tuple(sorted(self.listed.difference(self.members)))
 
     def follow(self, views: Sequence[View], keepers: KeepersWord) -> None:
         """Take in one poll."""
@@ -92,7 +91,7 @@ class Roster:
                 deciding, {*keepers.members, *(() if keepers.is_locked else present)}
             )
         known = self.listed or frozenset(self._configured)
-        self._running = (present & known) - self._retired
+        self._running = present & known
         if keepers.members:
             self._stopped |= self._stopping.difference(keepers.members)
             self._stopping = (self._stopping | self._running).intersection(keepers.leaving)

@@ -31,8 +31,9 @@ from aether.cluster.members.ids import name_in
 from aether.cluster.model import Trouble, View
 from aether.cluster.operator_warnings import OperatorWarning
 from aether.cluster.standby import prevailing
-from aether.generations.session import Session
+from aether.operations.data.whole_copies import data_findings
 from aether.operations.routes import with_delivery
+from aether.operations.session import Session
 from aether.operations.status.member_advice import ended, is_halted
 from aether.saving.keepers import ask_keepers
 
@@ -96,7 +97,7 @@ class Side:
         self._names: set[str] = set()  # of the members in the ids of processes
         self._connect()
         self._addresses = Addresses(self.session.endpoints)
-        self._roster = Roster(self.session.members, self.session.retired)
+        self._roster = Roster(self.session.members)
 
     def _connect(self, **changed_options: Any) -> None:
         """A connection that cannot write. Raises AetherError for wrong options."""
@@ -112,16 +113,15 @@ class Side:
         except AetherError as error:
             self._report({"cluster": error.message})
         if not observation.is_answered:
-            self._born = -RENEWAL  # the certificates may be old, or the members have another API
+            self._born = -RENEWAL  # the certificates may be old
         return observation
 
     def _ask(self) -> Observation:
         endpoints = self._addresses.endpoints
         if time.monotonic() - self._born > RENEWAL or {*endpoints} != {*self.session.endpoints}:
             self.session.client.close()
-            self._connect(endpoints=list(map(str, endpoints)), members=None, retired=None)
+            self._connect(endpoints=list(map(str, endpoints)), members=None)
         session, client, dialect = self.session, self.session.client, self.session.dialect
-        began = time.monotonic()
         samples, troubles = Samples(), {}
         events: list[Event] = []
         warnings: list[OperatorWarning] = []
@@ -138,11 +138,11 @@ class Side:
                 samples.extend(of_load)
                 try:
                     samples.extend(of_certificate(dialect.certificate(client, endpoint), view.id))
-                    if dialect.SHOWS_STATE and (view.leader == view.id or not dialect.HAS_ONE_LOG):
+                    if view.leader == view.id:
                         events.extend(dialect.slice_events(client, endpoint))
-                    if dialect.TOPOLOGY and view.targets:
+                    if view.targets:
                         routes[view.id] = dialect.member_routes(client, endpoint)
-                    if dialect.SHOWS_STATE and view.leader == view.id:
+                    if view.leader == view.id:
                         warnings.extend(dialect.operator_warnings(client, endpoint))
                 except EndpointTrouble as error:
                     trouble = error.trouble
@@ -150,7 +150,7 @@ class Side:
             troubles[view.name or view.endpoint] = trouble.text if trouble else ""
             return view
 
-        port = self._keeper_port if dialect.SHOWS_STATE else 0
+        port = self._keeper_port
         with ThreadPoolExecutor(max_workers=2) as pool:
             in_time = contextvars.copy_context().run  # with the deadline of this thread
             keepers = pool.submit(in_time, ask_keepers, session.endpoints, port) if port else None
@@ -171,7 +171,7 @@ class Side:
         samples = [sample for sample in samples if sample[2] in members]
         samples += of_look(look, events, heard)
         samples += of_warnings(asked, warnings)
-        self._restarts.follow(asked, keepers_word, began)
+        self._restarts.follow(asked, keepers_word)
         self._restarts.follow_services(reports, keepers_word)
         counts = self._restarts.counts
         samples += [("aether_member_restarts_total", counts[node], node) for node in members]
@@ -179,11 +179,10 @@ class Side:
             samples.append(("aether_cluster_locked", keepers_word.is_locked))
         self._cpu_limits.update({node: report.cpu_limit for node, report in reports.items()})
         samples += of_routing(with_delivery(session, routing_of(asked, routes, unread={})))
-        if dialect.HAS_LEADER:
-            samples += [("aether_member_leads", node == leader, node) for node in members]
-            since = None if leader else self._leaderless_since or time.time()
-            self._leaderless_since = since
-            samples.append(("aether_cluster_leaderless_since_timestamp_seconds", since))
+        samples += [("aether_member_leads", node == leader, node) for node in members]
+        since = None if leader else self._leaderless_since or time.time()
+        self._leaderless_since = since
+        samples.append(("aether_cluster_leaderless_since_timestamp_seconds", since))
         for path in client.own_files:
             samples += of_certificate(by_hand(times_of(path)), file=path)
         note = prevailing(report.standby for report in reports.values()) if reports else None
@@ -199,7 +198,7 @@ class Side:
         # A member that hangs uses up the time of the poll, and has an alert of its own.
         is_late = any(view.trouble and view.trouble.kind == "hanging" for view in asked.views)
         if asked.holds("majority") and not is_late:
-            findings = session.generation.members.data_findings(session, asked, ())
+            findings = data_findings(session, asked)
             samples += of_copies(findings, heard)
         return Observation(samples, note, look.have)
 
@@ -232,7 +231,7 @@ class Side:
         except EndpointTrouble as error:
             trouble = error.trouble
         try:
-            samples += of_gauges(view.id, dialect.read_load(client, endpoint), dialect.HAS_COUNTERS)
+            samples += of_gauges(view.id, dialect.read_load(client, endpoint))
         except EndpointTrouble as error:
             trouble = error.trouble
         return samples, trouble

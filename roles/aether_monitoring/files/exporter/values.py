@@ -70,8 +70,6 @@ def of_look(look: Look, events: Sequence[Event], heard: Collection[str]) -> Iter
     yield "aether_cluster_on_duty_members", len(layout.on_duty)
     for node, state in layout.states.items():
         yield "aether_member_lifecycle", 1, node, state
-        since = witness.lifecycle_at.get(node)
-        yield "aether_member_lifecycle_since_timestamp_seconds", since, node
     silent = {node for node, member in look.members.items() if not member.answers}
     for artifact in layout.hosts:
         active = set(layout.active(artifact)) - silent
@@ -103,9 +101,8 @@ def of_routing(routing: Routing) -> Iterator[Sample]:
         yield "aether_slice_routes_at_risk", artifact in at_risk, artifact
         for member in routing.tables:
             yield "aether_slice_lost_routes", lost.get((artifact, member), 0), artifact, member
-    losing = routing.delivery.losing_slices()
-    with_topics = set() if routing.delivery.unread else {*routing.subscribers, *routing.publishers}
-    for artifact in sorted(losing | with_topics):
+    losing = routing.unsubscribed
+    for artifact in sorted({*losing, *routing.subscribers, *routing.publishers}):
         yield "aether_slice_loses_messages", artifact in losing, artifact
 
 
