@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Hosts for ansible-playbook that need no root: a folder each, and a node of one SimCluster.
+"""Hosts for ansible-playbook that need no root: a folder each, and a simulated node.
 
 Task files, plugins and modules are the real ones. tests/README.md says what these hosts lack.
 """
@@ -12,6 +12,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import shutil
 import socketserver
 import subprocess
@@ -21,28 +22,39 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import adapter
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.launcher_files import (
+    LauncherFiles,
+    Listed,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
     with_lines,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.launcher import ADAPTER
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     NO_STEP,
     NodeFiles,
 )
 from host_folder import FOLDER_VARIABLE, PORT_VARIABLE
 from host_services import Host
-from playbook_rules import check_run
-from simnode.testing import SimCluster, free_ports
-from support.clusters.snapshots import snapshot
+from simrc4.free_ports import free_ports
+from simrc4.world import SECRET
+from stepped_cluster import SteppedCluster
 from support.files.node_jars import node_jar
 
 HERE = Path(__file__).resolve().parent
-TIME_FACTOR = 0.1
+VERSION = "1.0.0-rc4"
+FOUNDERS = 3
+NOTICED_WITHIN = 12.0  # seconds until the others have given up a member, and have a leader
+LEAP = 15.0  # seconds of each pause in a hopeless wait
+PLAN = "Show or refuse the plan"
+REFUSED = re.compile(r"\[(not_serial|locked)\]")
 CONFIGURATION = f"""\
 [defaults]
-callback_plugins = {HERE}/plugins/callback:{HERE.parent}/sandbox/callback
+callback_plugins = {HERE}/plugins/callback
 connection_plugins = {HERE}/plugins/connection
 gathering = explicit
 internal_poll_interval = 0.005
@@ -51,11 +63,11 @@ VARIABLES = {
     "ansible_connection": "host_folder",
     "ansible_python_interpreter": sys.executable,
     "aether_address": "127.0.0.1",
+    "aether_cluster_secret": SECRET,
     "aether_user": "root",
     "aether_user_group": "root",
     "aether_keeper": False,
     "aether_firewall": False,  # these hosts have the network of this machine
-    "aether_graceful": False,  # drains take time, so only their own tests have them
     "aether_allow_overload": True,  # the load is that of this machine
 }
 
@@ -91,29 +103,41 @@ class Run:
     def of_task(self, task):
         return [result for result in self.results if result.task == task]
 
+    @property
+    def is_refused(self):
+        """Any other refusal after a plan may follow the steps of an earlier host."""
+        if any("[not_confirmed]" in failure.message for failure in self.failures):
+            return True
+        has_plan = any(result.status == "ok" for result in self.of_task(PLAN))
+        refusals = [f for f in self.failures if f.task == PLAN or REFUSED.search(f.message)]
+        return bool(refusals) and not has_plan
+
 
 class LocalHosts:
     """``hosts["n1"]`` is a Host. ``variables`` and ``host_variables`` make the next inventory."""
 
     def __init__(self, folder, size=3):
         self.folder = folder
-        self.cluster = SimCluster(0, time_factor=TIME_FACTOR)
-        for number in range(1, size + 1):
-            self.cluster.ports[f"n{number}"] = free_ports()
+        self.names = [f"n{number}" for number in range(1, size + 1)]
+        self.cluster = SteppedCluster(self._supervise)
         self.variables = {
             **VARIABLES,
-            "aether_jar": node_jar(folder / "aether-node.jar", pom="1.0.0-alpha"),
+            "aether_jar": node_jar(folder / "aether-node.jar", VERSION, VERSION),
             "ansible_remote_tmp": str(folder / "tmp"),
         }
-        self.host_variables = {name: self._ports(name) for name in self.cluster.ids}
+        self.host_variables = {name: self._ports(name) for name in self.names}
         self._starts = []
         self._hosts = {
-            name: Host(name, folder / name, self.cluster, self._starts) for name in self.cluster.ids
+            name: Host(name, folder / name, self.cluster, self._starts) for name in self.names
         }
         self._results = []
         self._before = {}
         self._is_patient = True
+        self._busy = set()  # the hosts on which a task runs
+        self._sleepers = 0
+        self.turn = threading.Condition()  # one request of ansible-playbook at a time
         self._server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), _Request)
+        self._server.daemon_threads = True
         self._server.hosts = self
         threading.Thread(target=self._server.serve_forever, args=(0.05,), daemon=True).start()
 
@@ -127,12 +151,30 @@ class LocalHosts:
 
     def form(self, names=None, **variables):
         """Leave the hosts as the playbook site would, with these further variables."""
-        names = names or self.cluster.ids
+        names = names or self.names
         for name in names:
             self._install(self[name], names, variables)
-        self.cluster.start_all(names)
-        for name in names:
-            self[name].show_process()
+        founders = [f"{name}-1:{self._listed(name).socket}" for name in names[:FOUNDERS]]
+        self._start(names[:FOUNDERS], founders)
+        self.post("/cluster/topology/auto-heal/disable", {})
+        for size in range(FOUNDERS + 2, len(names) + 1, 2):
+            version = self.cluster.get("n1", "/cluster/config")["configVersion"]
+            self.post("/cluster/scale", {"role": "core", "count": size, "expectedVersion": version})
+            self._start(names[size - 2 : size], [])
+
+    def post(self, path, body):
+        """Write to the cluster, past the collection. ``path`` is below /api/v1."""
+        response = self.cluster.request("n1", "POST", f"/api/v1{path}", body)
+        assert response.status == 200, response.body
+
+    def replace_host(self, name):
+        """Lose a member for good, and give its name to an empty host with other ports."""
+        self.lose(name)
+        self._is_patient = True
+        shutil.rmtree(self[name].root)
+        self.cluster.move(name)
+        self._hosts[name] = Host(name, self.folder / name, self.cluster, self._starts)
+        self.host_variables[name].update(self._ports(name))
 
     def before(self, task, host, function):
         """Call the function once, when the task with this name is about to run on the host."""
@@ -146,19 +188,13 @@ class LocalHosts:
         """Stop these nodes. They do not come back, so the run need not wait for them."""
         for name in names:
             self[name].stop()
-        running = [name for name, host in self._hosts.items() if host.invocation]
-
-        def are_led():
-            return all(self.cluster.get(n, "/api/status")["leader"] in running for n in running)
-
-        if len(running) > len(self._hosts) // 2:
-            self.cluster.wait(are_led, "an election, for which the run's clock would not wait")
+        self.cluster.advance(NOTICED_WITHIN)
         self.stop_waiting()
 
     def run(self, playbook, *arguments, program="ansible-playbook"):
         """``playbook``: a list of plays, or the name of a playbook.
 
-        Each run must keep the rules of support/clusters/run_rules.py.
+        A dry run and a refused one must write nothing to the cluster.
         """
         inventory = {"aether_nodes": {"hosts": self.host_variables, "vars": self.variables}}
         (self.folder / "hosts.json").write_text(json.dumps(inventory))
@@ -168,10 +204,8 @@ class LocalHosts:
             playbook = "play.yml"
         self._results = []
         self._starts.clear()
-        for host in self._hosts.values():
-            host.was_stopped_with_instances = False
-        before = self._snapshot()
-        has_fault = bool(self._before)
+        self._busy.clear()
+        self.cluster.writes.clear()
         log = self.folder / "output.txt"  # for a run that hangs
         with log.open("w") as file:
             code = subprocess.call(
@@ -189,8 +223,8 @@ class LocalHosts:
         assert "Callback dispatch" not in output
         locked = [name for name in self._hosts if self[name].read("/run/aether.lock")]
         run = Run(code, output, self._results, list(self._starts), locked)
-        undrained = [name for name in self._hosts if self[name].was_stopped_with_instances]
-        check_run(run, before, self._snapshot(), "--check" in arguments, undrained, has_fault)
+        if "--check" in arguments or run.is_refused:
+            assert self.cluster.writes == []
         return run
 
     # What ansible-playbook asks with host_folder.ask_test
@@ -201,35 +235,65 @@ class LocalHosts:
     def is_reachable(self, host):
         return self[host].is_reachable
 
-    def is_patient(self):
-        return self._is_patient
+    def sleep(self, seconds):
+        """Let time pass, and return how much. It leaps only while all running tasks sleep."""
+        seconds = seconds if self._is_patient else max(seconds, LEAP)
+        end = self.cluster.now + seconds
+
+        def may_leap():
+            return self._sleepers >= len(self._busy) or self.cluster.now >= end
+
+        self._sleepers += 1
+        self.turn.wait_for(may_leap, seconds)
+        self._sleepers -= 1
+        self.cluster.advance(end - self.cluster.now)
+        return seconds
 
     def note_start(self, host, task):
+        self._busy.add(host)
         if function := self._before.pop((task, host), None):
             function()
 
-    def note_result(self, *fields):
-        self._results.append(Result(*fields))
+    def note_result(self, host, task, status, message):
+        self._busy.discard(host)
+        if status != "skipped":
+            self._results.append(Result(host, task, status, message))
 
-    def _snapshot(self):
-        on_controller = self.folder.glob("state/pragmatica.aether/*.json")
-        on_hosts = self.folder.glob("*/var/lib/aether/drains/*.json")
-        return snapshot(self.cluster, [*on_controller, *on_hosts])
+    def _supervise(self):
+        for host in self._hosts.values():
+            host.supervise()
+
+    def _start(self, names, founders):
+        for name in names:
+            LauncherFiles(str(self[name].path("/opt/aether"))).invite(founders)
+            self[name].start()
+        nodes = [self.cluster.running[name] for name in names]
+        self.cluster.until(lambda: all(n.runtime == "ACTIVE" and n.is_warm() for n in nodes))
+        self.cluster.advance(NOTICED_WITHIN)
 
     def _ports(self, name):
-        cluster_port, management_port = self.cluster.ports[name]
+        _address, cluster_port, management_port, application_port = self.cluster.ports(name)
         return {
             "aether_cluster_port": cluster_port,
             "aether_management_port": management_port,
-            "aether_app_http_port": free_ports()[1],
+            "aether_app_http_port": application_port,
             "aether_keeper_port": free_ports()[1],
         }
+
+    def _listed(self, name):
+        variables = {**self.variables, **self.host_variables[name]}
+        scheme = "https" if variables.get("aether_tls", True) else "http"
+        return Listed(
+            name,
+            f"127.0.0.1:{variables['aether_cluster_port']}",
+            f"{scheme}://127.0.0.1:{variables['aether_management_port']}",
+            f"http://127.0.0.1:{variables['aether_keeper_port']}",
+        )
 
     def _environment(self):
         paths = filter(None, [str(HERE), os.environ.get("PYTHONPATH")])
         return {
             **os.environ,
-            "AETHER_SANDBOX_TIME_FACTOR": str(TIME_FACTOR),
             "ANSIBLE_CONFIG": str(self.folder / "ansible.cfg"),
             "HOME": str(self.folder),
             "PYTHONPATH": os.pathsep.join(paths),
@@ -244,19 +308,22 @@ class LocalHosts:
         release_folder = host.path(f"/opt/aether/releases/{release}")
         release_folder.mkdir(parents=True)
         shutil.copy(jar, release_folder)
+        for name, text in (
+            ("OwnHosts.class", "compiled"),
+            (adapter.SERVICE, "OwnHosts\n"),
+            (adapter.SOURCE, ADAPTER.read_text()),
+        ):
+            host.write(f"/opt/aether/releases/{release}/{adapter.FOLDER}/{name}", text)
+        LauncherFiles(str(host.path("/opt/aether"))).write_members(map(self._listed, members))
         host.path("/opt/aether/current").symlink_to(release_folder)
         for folder in ("/etc/aether", "/var/lib/aether"):
             host.path(folder).mkdir(0o750)
         host.write("/etc/needrestart/conf.d/aether.conf", "# Only its presence counts.\n")
-        step = replace(
-            NO_STEP,
-            node=host.name,
-            entries=[f"{name}:127.0.0.1:{self.cluster.ports[name][0]}" for name in members],
-            endpoints=self.cluster.endpoint_list(members),
-            repositories=["local", "builtin"],
-        )
+        entries = [f"{name}:{self._listed(name).socket}" for name in members]
+        step = replace(NO_STEP, node=host.name, entries=entries, repositories=["local", "builtin"])
+        variables = {"aether_api": "rc4", "aether_tls": True, **variables}
         variables = {**self.variables, **self.host_variables[host.name], **variables}
-        for file in NodeFiles(variables, step).files():
+        for file in NodeFiles(variables, step).service()["files"]:
             mode = int(file.get("mode", "0644"), 8)
             if file.get("directory"):
                 host.path(file["path"]).mkdir(mode)
@@ -268,5 +335,8 @@ class LocalHosts:
 class _Request(socketserver.StreamRequestHandler):
     def handle(self):
         method, *arguments = json.loads(self.rfile.readline())
-        answer = getattr(self.server.hosts, method)(*arguments)
+        hosts = self.server.hosts
+        with hosts.turn:
+            answer = getattr(hosts, method)(*arguments)
+            hosts.turn.notify_all()
         self.wfile.write(json.dumps(answer).encode() + b"\n")

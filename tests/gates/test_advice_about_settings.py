@@ -190,4 +190,4 @@ def test_the_command_that_cleans_a_host_spares_the_node_of_another_cluster(hosts
     assert hosts.run([{"hosts": "n1", "tasks": [{command[1]: command[2]}]}]).code == 0
     assert hosts["n1"].read(green_unit) == ""
     assert hosts["n1"].read(UNIT) != ""
-    assert hosts["n1"].invocation
+    assert hosts["n1"].is_running

@@ -50,7 +50,7 @@ def test_no_member_stops_that_the_majority_needs(hosts):
     hosts.before(CHANGE, "n1", partial(hosts.lose, "n3"))
     run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
     assert_stopped(run, "n1", CHANGE)
-    assert hosts["n1"].invocation
+    assert hosts["n1"].is_running
 
 
 def test_a_quorum_that_is_lost_after_a_change_ends_the_play(hosts):

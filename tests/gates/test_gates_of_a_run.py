@@ -57,7 +57,7 @@ def test_a_second_plan_keeps_the_room_of_the_first(hosts):
 
 
 def test_a_saved_state_is_read_on_the_host_that_has_it(hosts):
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts.cluster.set(name, artifacts="")  # each member has the JAR of any slice
     path = "/var/lib/aether-state/newest"
     shutil.copytree(STORED / "latest" / "keeper", hosts["n2"].path(path))
@@ -109,7 +109,7 @@ def test_no_credentials_are_written_if_those_of_one_host_are_refused(empty_hosts
 
 
 def test_a_slice_that_is_not_active_fails_the_run(hosts):
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts.cluster.set(name, slice_delay=10_000)
     hosts.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=2))
     hosts.before("Look at the members and the slices", "n1", hosts.stop_waiting)

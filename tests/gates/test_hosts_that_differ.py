@@ -18,7 +18,7 @@ def management_ports(hosts):
 
 
 def choose_other_ports(hosts):
-    ports = {name: free_ports()[1] for name in hosts.cluster.ids}
+    ports = {name: free_ports()[1] for name in hosts.names}
     for name, port in ports.items():
         hosts.host_variables[name]["aether_management_port"] = port
     return ports

@@ -61,7 +61,7 @@ def swap_addresses(hosts):
 
 
 def files_on(hosts):
-    paths = (path for name in hosts.cluster.ids for path in (hosts.folder / name).rglob("*"))
+    paths = (path for name in hosts.names for path in (hosts.folder / name).rglob("*"))
     return {
         path: path.read_bytes()
         for path in paths

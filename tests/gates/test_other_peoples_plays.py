@@ -55,7 +55,7 @@ def test_a_limit_around_a_dead_host_ends_with_a_warning(hosts, playbook):
 
 
 def test_a_cluster_forms_in_the_order_of_the_play(hosts):
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts[name].stop()
     run = hosts.run([play("aether_roll", order="reverse_inventory")])
     assert run.code == 0

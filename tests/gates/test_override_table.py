@@ -84,7 +84,7 @@ def removal(_hosts):
 
 
 def busy_members(hosts):
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts.cluster.set(name, cpu=0.8)
     hosts.host_variables["n2"].update(OTHER_HEAP)
     return {}
@@ -118,7 +118,7 @@ def drain_of(instances):
 
 def slices_everywhere(hosts, *names):
     """Each unload costs the routes of another member."""
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts.cluster.set(name, routed="org.example", unloads="cart=n1 mail=n2 news=n3")
     hosts.cluster.defaults["routed"] = "org.example"
     deploy(hosts, **dict.fromkeys(names, 3))
@@ -161,7 +161,7 @@ def migrated_database(hosts):
 
 
 def standby(hosts):
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts[name].write("/opt/aether/standby.json", '{"phase": "standby", "other": "green"}')
     return application(hosts, cart=2)
 
@@ -211,7 +211,7 @@ def saved_state(hosts):
 
 def lost_state(hosts):
     saved_state(hosts)
-    for name in hosts.cluster.ids:
+    for name in hosts.names:
         hosts.cluster.set(name, artifacts="")  # each member has the JAR of any slice
     hosts.variables["aether_overrides"] = {"shop.password": "again"}
     return {"aether_state_host": "n2", "aether_state_path": SAVED}

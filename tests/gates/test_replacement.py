@@ -43,4 +43,4 @@ def test_no_hook_or_load_balancer_comes_between_the_start_and_the_restart(empty_
         *(("n2", HOOK), ("n2", RETURN)),
         *(("n1", LEAVE), ("n1", HOOK), ("n1", CHANGE), ("n1", HOOK), ("n1", RETURN)),
     ]
-    assert not any(hosts[name].read("/opt/aether/unfinished-step") for name in hosts.cluster.ids)
+    assert not any(hosts[name].read("/opt/aether/unfinished-step") for name in hosts.names)

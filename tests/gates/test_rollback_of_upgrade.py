@@ -16,7 +16,7 @@ UPGRADE = "pragmatica.aether.upgrade"
 
 
 def builds_of(hosts):
-    return {hosts[name].path("/opt/aether/current").resolve().name for name in hosts.cluster.ids}
+    return {hosts[name].path("/opt/aether/current").resolve().name for name in hosts.names}
 
 
 @pytest.mark.slow

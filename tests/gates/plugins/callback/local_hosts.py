@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import gc
 import importlib
+import sys
 import time
 from pathlib import Path
 
@@ -18,8 +19,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics import wa
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
 from host_folder import ask_test, run_module
 
-MODULES = "ansible_collections.pragmatica.aether.plugins.modules"
-LEAP = 15.0  # seconds that each pause of a hopeless wait skips
+PLUGINS = "ansible_collections.pragmatica.aether.plugins"
+MODULES = f"{PLUGINS}.modules"
+# These wait for the cluster. Others, such as the heartbeat, wait for processes of this machine.
+IN_CLUSTER_TIME = tuple(
+    f"{PLUGINS}.module_utils.{name}"
+    for name in ("basics.waiting", "host.installed", "host.system.machine", "operations")
+)
+SHORTEST_POLL = 2.0  # seconds; each poll costs processor time
+real_monotonic = time.monotonic
+real_sleep = time.sleep
 execute_elsewhere = ActionBase._execute_module
 
 
@@ -50,18 +59,21 @@ def load_once():
 
 
 class Clock:
-    """That of the collection's waits. It is the real one until the test calls ``stop_waiting``."""
+    """A sleep of the collection takes no real time, and lets the cluster's time pass instead."""
 
     skipped = 0.0
 
     def monotonic(self):
-        return time.monotonic() + self.skipped
+        return real_monotonic() + self.skipped
 
     def sleep(self, seconds):
-        if ask_test("is_patient"):
-            time.sleep(seconds)
+        caller = sys._getframe(1).f_globals["__name__"]
+        if not caller.startswith(IN_CLUSTER_TIME):
+            real_sleep(seconds)
+        elif caller == waiting.__name__:
+            self.skipped += ask_test("sleep", max(seconds, SHORTEST_POLL))
         else:
-            self.skipped += LEAP
+            self.skipped += ask_test("sleep", seconds)
 
 
 class CallbackModule(CallbackBase):
@@ -72,7 +84,9 @@ class CallbackModule(CallbackBase):
     def __init__(self):
         super().__init__()
         ActionBase._execute_module = execute_module
-        waiting.time = Clock()
+        clock = Clock()
+        time.monotonic = clock.monotonic
+        time.sleep = clock.sleep
         load_once()
 
     def v2_runner_on_start(self, host, task):
@@ -83,6 +97,9 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_failed(self, result, ignore_errors=False):
         _report(result, "ignored" if ignore_errors else "failed")
+
+    def v2_runner_on_skipped(self, result):
+        _report(result, "skipped")
 
     def v2_runner_on_unreachable(self, result):
         _report(result, "unreachable")
