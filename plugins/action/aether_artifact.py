@@ -30,8 +30,7 @@ class ActionModule(OperationAction):
         jars = CarriedJars(self.disks, host, self._task.check_mode)
         overwrite = boolean(arguments.get("overwrite", False))
         try:
-            if jars.of_file(uploaded["artifact"], arguments["src"], uploaded["sha1"], overwrite):
-                outcome["not_on_disks"] = ""
+            jars.of_file(uploaded["artifact"], arguments["src"], uploaded["sha1"], overwrite)
         except AetherError as error:
             outcome = {**failure(error), "failed": True}
         return {**outcome, "changed": True} if jars.changed else outcome

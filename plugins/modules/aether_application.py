@@ -10,7 +10,7 @@ short_description: Show what is released, and repair migrations of databases
 version_added: 0.4.0
 description:
   - Returns the deployed applications, and the migration version of each of their databases. The
-    task changes nothing unless you give O(retry) or O(baseline).
+    task changes nothing unless you give O(retry).
   - Use O(retry) to run a failed migration again. If a migration hangs, cancel its statement in the
     database, and then use O(retry).
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
@@ -21,28 +21,6 @@ options:
       Run the failed migration of this database again. Name its configuration section, such as
       V(database.stock).
     type: str
-  baseline:
-    description:
-      - Set the cluster's record of this database to O(version), and mark it as completed. Use this
-        if the cluster waits for a migration although the database runs no statement of it.
-      - The database is not changed. Aether later runs each migration that has no row in the table
-        C(aether_schema_history), even if you have applied it by hand. So this needs O(allow).
-      - It is refused on 1.0.0-rc4.
-    type: str
-  version:
-    description:
-      - The version for O(baseline). Give the highest one in the table C(aether_schema_history). The
-        default is the version that the cluster shows.
-    type: int
-  allow:
-    description:
-      - With V(baseline) in this list, you state that the table C(aether_schema_history) has a row
-        for each migration up to O(version), and for each that was applied by hand.
-      - Other codes of M(pragmatica.aether.aether_deploy) have no effect here.
-    type: list
-    elements: str
-    default: []
-    version_added: 0.15.0
   timeout:
     description: Seconds that the migration may take.
     type: float
@@ -84,7 +62,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -145,8 +123,7 @@ failure:
   description:
     - For branching on a failure, C(kind) and what belongs to it; C(refusals) with C(code),
       C(sentence) and C(option).
-    - C(kind) is C(bad_input), C(refused), C(not_migrated), C(write_failed), C(no_member_answers)
-      or C(cannot).
+    - C(kind) is C(refused), C(not_migrated), C(write_failed) or C(no_member_answers).
   returned: on failure
   type: dict
   sample: {kind: not_migrated}

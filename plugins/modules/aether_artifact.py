@@ -13,12 +13,10 @@ description:
   - Copies the JAR of a slice to the disk of each host of the cluster, so that the members can start
     the slice. The task skips a host that already has the file with the same SHA-1.
   - If a member looks in the cluster's built-in repository first, the task also uploads the JAR
-    there. That is the case in a cluster that an older version of the collection has formed. An
-    uploaded JAR must be smaller than 10 MB.
+    there. An uploaded JAR must be smaller than 10 MB.
   - The task cannot copy to the hosts if it has C(async), if ssh is not available, or if
     O(endpoints) are not in the inventory. It then only uploads the JAR. The members find it if
     their setting C(slice.repositories) begins with C(builtin).
-  - The module does not work with O(api=runbook), because that API has no repository.
 options:
   artifact:
     description: The name of the artifact, as GROUP:ARTIFACT:VERSION.
@@ -54,7 +52,6 @@ seealso:
     description: Copy the JARs and deploy the blueprint in one task.
 extends_documentation_fragment:
   - pragmatica.aether.connection
-  - pragmatica.aether.open_routes
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
@@ -77,7 +74,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -98,17 +95,11 @@ waited:
   returned: when the members were asked
   type: dict
 failure:
-  description: For branching on a failure, C(kind), which is C(bad_input), C(refused), C(write_failed), C(not_stored), C(jar_disk),
-    C(no_member_answers) or C(cannot),
-    and what belongs to it.
+  description: For branching on a failure, C(kind), which is C(bad_input), C(refused), C(write_failed), C(not_stored), C(jar_disk)
+    or C(no_member_answers), and what belongs to it.
   returned: on failure
   type: dict
   sample: {kind: refused, sha1: da39a3ee5e6b4b0d3255bfef95601890afd80709}
-not_on_disks:
-  description: Why the JAR is not on the hosts' disks, although the members look there first. Else empty. It is a warning, too.
-  returned: when the members were asked
-  type: str
-  version_added: 0.5.0
 artifact:
   description: C(artifact), its C(sha1) in the repository, or in check mode the new one, its C(size) in bytes, and whether it is C(deployed).
   returned: when the members were asked

@@ -32,7 +32,6 @@ notes:
   - The task waits until every member in sync shows exactly the wanted active instances and none in another state.
     An instance on a member that does not answer counts as none, whatever the others still show.
   - The cluster may answer "applied" and reject the blueprint later. The task recognises this, removes the rejected blueprint, and fails.
-  - With O(api=runbook), the module scales slices with C(aether-cli), and refuses whole blueprints.
 options:
   artifact:
     description: >-
@@ -68,9 +67,9 @@ options:
         type: str
         required: true
       instances:
-        description: The number of instances.
+        description: The number of instances. Aether needs 3 or more.
         type: int
-        default: 1
+        default: 3
       min_available:
         description: The smallest number that the slice can be scaled to. By default half of the instances, rounded up.
         type: int
@@ -110,26 +109,14 @@ options:
   allow:
     description:
       - Codes of refusals that become warnings, as for M(pragmatica.aether.aether_deploy).
-      - This module predicts only V(no_routes), V(open_route) and V(scheduled_task), from the JARs that the cluster has.
-      - V(only_instance) lets a slice with one instance run twice for a while, if that keeps its routes while other
-        instances unload. O(allow_lost_routes) allows that, too. It was added in version 0.15.0.
+      - This module predicts only what the JARs that the cluster has show about routes, topics and
+        calls, such as V(no_routes).
     type: list
     elements: str
-    choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
-              no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
-              lost_messages, no_check_path, only_instance, small_heap,
-              scheduled_task, values, baseline]
+    choices: [baseline, bound, closed_route, few_instances, lost_messages, migrating,
+              newer_library, no_check_path, no_jar, no_routes, no_section, no_subscriber]
     default: []
     version_added: 0.8.0
-  allow_lost_routes:
-    description:
-      - Lower a count even if members may lose routes, and so answer 404 for a slice that runs. Such
-        requests fail until one more instance has started and repaired the routes.
-      - Without this option, the task stops at the last count that is safe. To get there, it may
-        drain members and add instances for a while.
-    type: bool
-    default: false
-    version_added: 0.7.0
   allow_swap:
     description: >-
       Allow a new version of a slice to replace all running instances at once, which interrupts the
@@ -166,10 +153,6 @@ options:
     description: Seconds for which the result must stay stable, in addition to O(timeout).
     type: float
     default: 1.0
-  cli:
-    description: The name or path of the program for O(api=runbook), on the machine where the task runs.
-    type: str
-    default: aether-cli
 attributes:
   diff_mode:
     support: full
@@ -184,8 +167,6 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-  - pragmatica.aether.runbook
-  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -199,7 +180,7 @@ EXAMPLES = r"""
     id: org.example:backoffice:1.0.0
     slices:
       - artifact: org.example:invoices:1.0.0
-        instances: 3
+        instances: 4
         min_available: 2
       - artifact: org.example:reports:1.0.0
     rollback_on_failure: true
@@ -207,12 +188,12 @@ EXAMPLES = r"""
 - name: Scale a slice up
   pragmatica.aether.aether_blueprint:
     artifact: org.example:reports:1.0.0
-    instances: 3
+    instances: 5
 
 - name: Scale a slice down
   pragmatica.aether.aether_blueprint:
     artifact: org.example:invoices:1.0.0
-    instances: 2
+    instances: 3
 
 - name: Only check a blueprint
   pragmatica.aether.aether_blueprint:
@@ -236,7 +217,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -260,7 +241,7 @@ failure:
   description:
     - For branching on a failure, C(kind) and what belongs to it; C(refusals) with C(code), C(sentence) and C(option); C(findings), what is wrong with the
       blueprint.
-    - C(kind) is C(bad_input), C(refused), C(rejected), C(failed), C(not_settled), C(overruled), C(write_failed), C(no_member_answers), C(no_cli)
+    - C(kind) is C(bad_input), C(refused), C(rejected), C(failed), C(not_settled), C(overruled), C(write_failed), C(no_member_answers), C(lost_routes)
       or C(cannot).
   returned: on failure
   type: dict
@@ -272,13 +253,13 @@ blueprint:
   type: dict
   sample:
     slices: [{artifact: "org.example:my-slice:1.0.0", instances: 5, minAvailable: 2}]
-    changes: ["org.example:my-slice:1.0.0: 2 -> 5"]
+    changes: ["org.example:my-slice:1.0.0: 3 -> 5"]
     state: present
 instances:
   description: For each slice concerned, the nodes it has an instance on, with its state.
   returned: when the members were compared
   type: dict
-  sample: {"org.example:my-slice:1.0.0": {n1: ACTIVE, n2: ACTIVE}}
+  sample: {"org.example:my-slice:1.0.0": {n1: ACTIVE, n2: ACTIVE, n3: ACTIVE}}
 remarks:
   description: Remarks that are no reason to fail, such as unknown keys in the file. They are at the end of RV(msg), too.
   returned: when a member was asked
@@ -289,11 +270,6 @@ true_after:
   returned: when the members were compared
   type: float
   sample: 1.4
-restart:
-  description: The member whose restart lets instances go that still run to keep routes reachable. Empty if none is needed.
-  returned: when the members were compared
-  type: str
-  version_added: 0.7.0
 rolled_back:
   description: Whether the previous blueprint or number was restored. Null if that was not necessary.
   returned: when the members were compared

@@ -24,7 +24,7 @@ description:
     previous version. If the new version does not start, answers with errors, or has become slow,
     the task brings the previous one back.
   - A new version of a blueprint may have a new id. The task keeps the id that is deployed, because
-    Aether would not hand the slices over to another id.
+    Aether keeps the previous id, and a new leader could start its slices again.
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 options:
@@ -89,16 +89,6 @@ options:
       - These counts replace those in the blueprint.
     type: raw
     version_added: 0.10.0
-  stand_in:
-    description:
-      - Let a temporary copy of the previous version serve while the new one replaces it, so that
-        hardly any request fails. The nodes need memory for both versions.
-      - The task makes copies only if every slice of the cluster has an instance on every member,
-        and never on 1.0.0-rc4.
-      - It makes no copy of a slice that also works without requests, such as a subscriber. Nor does
-        it copy a slice that calls another slice which is being replaced.
-    type: bool
-    default: true
   migration_timeout:
     description: Seconds that the migrations may take. The previous version serves meanwhile.
     type: float
@@ -124,33 +114,20 @@ options:
       sync.
     type: bool
     default: false
-  allow_closed_routes:
-    description: >-
-      Deploy even if the access control of the application's port would lock the users of a route
-      out, or would open a route for signed-in users to everybody. It never opens a route with a
-      role.
-    type: bool
-    default: false
   allow:
     description:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
         the application, and may be wrong for your build of Aether.
-      - V(no_routes) and V(scheduled_task) were added in version 0.8.0.
       - V(no_check_path) replaces a running slice that has routes without O(check_path).
-        V(lost_messages) replaces a running subscriber. V(small_heap) deploys although the metrics
-        will fill the heap. A rollback needs none of these. They were added in version 0.15.0.
-      - V(only_instance) is only for M(pragmatica.aether.aether_blueprint).
-      - V(open_route) lets everybody use the routes for signed-in users. It never opens a route
-        with a role.
+        V(lost_messages) replaces a running subscriber. A rollback needs neither. They were added
+        in version 0.15.0.
       - V(baseline) states that the table C(aether_schema_history) has a row for each migration
         that a baseline has marked as done. It was added in version 0.15.0.
     type: list
     version_added: 0.6.0
     elements: str
-    choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
-              no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
-              lost_messages, no_check_path, only_instance, small_heap,
-              scheduled_task, values, baseline]
+    choices: [baseline, bound, closed_route, few_instances, lost_messages, migrating,
+              newer_library, no_check_path, no_jar, no_routes, no_section, no_subscriber]
     default: []
 attributes:
   diff_mode:
@@ -167,7 +144,6 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -196,7 +172,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, always V(rc4).
   returned: when a member was asked
   type: str
 cluster:

@@ -6,13 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 
 from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
 from ..cluster.applications.routes import Routing, routing_of
 from ..cluster.applications.stale_calls import StaleCall
+from .applications.messages import continued
 from .applications.subscriptions import lost_subscriptions
 from .session import Session
 from .via_leader import ask_members
@@ -25,7 +27,7 @@ REACHABLE_WITHIN = 10.0  # seconds after a change
 def read_routes(session: Session) -> Routing:
     """Ask the members that were in sync at the last look for their routes and topics."""
     look = session.last
-    if not _shows_routes(session):
+    if not look.layout.targets:
         return Routing()
     answers, unread = ask_members(session, look.reliable_ids, session.dialect.member_routes)
     return routing_of(look, answers, unread)
@@ -33,13 +35,9 @@ def read_routes(session: Session) -> Routing:
 
 def read_routing(session: Session) -> Routing:
     """Read the routes, and what keeps messages from their subscribers."""
-    if not _shows_routes(session):
+    if not session.last.layout.targets:
         return Routing()
     return with_delivery(session, read_routes(session))
-
-
-def _shows_routes(session: Session) -> bool:
-    return bool(session.last.layout.targets)
 
 
 def with_delivery(session: Session, routing: Routing) -> Routing:
@@ -82,3 +80,17 @@ def check_routes(session: Session) -> None:
             f"Requests or messages do not reach every slice. {problems} Run the playbook status."
         )
         raise AetherError("lost_routes", message, routes=routing.as_data())
+
+
+@contextmanager
+def checking_routes(session: Session) -> Iterator[None]:
+    """Check the routes after a change, also after one that has failed. Raises AetherError."""
+    try:
+        yield
+    except AetherError as error:
+        try:
+            check_routes(session)
+        except AetherError as second:
+            error.message = continued(error.message, second.message)
+        raise
+    check_routes(session)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Refuses a build that no cluster of the inventory's Aether version could run, before the lock."""
+"""Refuses a build that no cluster could run, before the lock."""
 
 from __future__ import annotations
 
@@ -12,20 +12,15 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from ansible.errors import AnsibleError
-
-from ...module_utils.api.management.api import Api
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.basics.findings import Finding, about
-from ...module_utils.cluster.applications.blueprints import Blueprint, Floor
+from ...module_utils.cluster.applications.blueprints import Blueprint, few_instances
 from ...module_utils.cluster.applications.count_rule import VARIABLE
-from ...module_utils.generations.nodes import api_of
-from ...module_utils.generations.session import Session
+from ...module_utils.cluster.applications.predictions import conflicts, unloadable
 from ...module_utils.operations.applications.build import read_build
 from ...module_utils.operations.applications.messages import refused
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
 from ...module_utils.run_operation import failure
-from ..render import generations
 from .variables import HostVariables
 
 
@@ -41,32 +36,23 @@ def wrong_build(source: Path, here: HostVariables) -> Iterator[str]:
 
 def _check_build(source: Path, here: HostVariables) -> None:
     """Raises AetherError: ``bad_input``, ``refused``."""
-    api = _api_of_inventory(here)
     folders = [Path(os.path.expanduser(folder)) for folder in here.get("aether_jars") or ()]
-    build = read_build(source, folders or [source.parent], lambda: api.FLOOR)
+    build = read_build(source, folders or [source.parent])
     findings = [
-        *api.unloadable(build.manifests.values()),
-        *api.conflicts(build.blueprint.counts, build.manifests),
+        *unloadable(build.manifests.values()),
+        *conflicts(build.blueprint.counts, build.manifests),
     ]
     if not here.get(VARIABLE):  # its counts replace those in the file
-        findings += _wrong_counts(build.blueprint, api.FLOOR)
+        findings += _wrong_counts(build.blueprint)
     refusals, _warnings = refusals_and_warnings(findings, here.get("aether_deploy_allow") or ())
     if refusals:
         raise refused(refusals)
 
 
-def _api_of_inventory(here: HostVariables) -> Api:
-    """Return the API of the inventory's JAR. Without that JAR, it is the one that refuses least."""
-    generation = ""
-    with suppress(AnsibleError):  # a deployment does not need these variables
-        generation = generations.of_inventory(here, []).get("generation", "")
-    return Session.with_api(api_of(generation)).api
-
-
-def _wrong_counts(blueprint: Blueprint, floor: Floor) -> Iterator[Finding]:
+def _wrong_counts(blueprint: Blueprint) -> Iterator[Finding]:
     for entry in blueprint.slices:
-        yield from floor.findings(entry.artifact, entry.instances, entry.minimum)
-        if not floor.holds_counts and 0 < entry.maximum < entry.instances:
+        yield from few_instances(entry.artifact, entry.instances, entry.minimum)
+        if 0 < entry.maximum < entry.instances:
             problem = f"has maxInstances = {entry.maximum}, below its {entry.instances} instances."
             yield about(entry.artifact, "invalid", problem)
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Callable, cast
+from typing import Any, cast
 
 from ...basics.findings import Finding, about
 from ...basics.limits import BLUEPRINT_SIZE, INSTANCES, NAME_LENGTH, SLICES
@@ -26,16 +26,11 @@ from .blueprint_text import (
 )
 
 BLUEPRINT_KEYS = ("id", "version", "slices", "security", "resources", "config", "deployment")
-OVERRIDES = (
-    "[security.overrides] only take effect on the member that gets the request, until it restarts."
-    " Set the security of routes in the slice itself."
-)
 INLINE_SLICES = (
-    "slices: begin each slice with a line [[slices]]. Aether from 1.0.0-rc4 on finds no slice in"
-    " slices = [...]."
+    "slices: begin each slice with a line [[slices]]. Aether finds no slice in slices = [...]."
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
-SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")  # of 1.0.0-rc4
+SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")
 FEWEST_INSTANCES = 3  # that Aether takes for a slice; also its default
 LOWEST_MINIMUM = 2
 
@@ -119,15 +114,16 @@ class Floor:
     holds_counts: bool = True  # whether a count is also the minimum
     counts_drift: bool = False  # whether the autoscaler changes counts without a real load
 
-    def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[Finding]:
-        if instances < self.instances:
-            key, number, least = "instances", instances, self.instances
-        elif minimum and minimum < self.minimum:
-            key, number, least = "minAvailable", minimum, self.minimum
-        else:
-            return []
-        problem = f"has {key} = {number}, and Aether from 1.0.0-rc4 on needs {least} or more."
-        return [about(artifact, "few_instances", problem)]
+
+def few_instances(artifact: str, instances: int, minimum: int = 0) -> list[Finding]:
+    """Refuse a count or a minimum that Aether does not take (docs/product-rc4.md 9)."""
+    if instances < FEWEST_INSTANCES:
+        problem = f"has instances = {instances}, and Aether needs {FEWEST_INSTANCES} or more."
+    elif 0 < minimum < LOWEST_MINIMUM:
+        problem = f"has minAvailable = {minimum}, and Aether needs {LOWEST_MINIMUM} or more."
+    else:
+        return []
+    return [about(artifact, "few_instances", problem)]
 
 
 def default_minimum_of(instances: int) -> int:
@@ -169,7 +165,7 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
         return None, ["The blueprint is not valid TOML: %s." % error], []
     if instances > 1 and has_inline_slices(text):
         return None, [INLINE_SLICES], []
-    entries, security = document.get("slices", []), document.get("security")
+    entries = document.get("slices", [])
     if not isinstance(entries, list) or not all(isinstance(e, dict) for e in entries):
         return None, ["slices: must be tables, each beginning with [[slices]]."], []
     unknown = [key for key in document if key not in BLUEPRINT_KEYS]
@@ -177,8 +173,6 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
         others = [key for key in entry if key not in (*SLICE_KEYS, *SCALING_KEYS)]
         unknown += ["slices[%d].%s" % (number, key) for key in others]
     remarks = ["The blueprint has the unknown key %s. It is sent unchanged." % k for k in unknown]
-    if isinstance(security, dict) and security.get("overrides"):
-        remarks.append(OVERRIDES)
     slices, findings = _read(document.get("id"), entries, noted_defaults(text))
     written = noted_counts(text)
     slices = tuple(replace(s, written_instances=written.get(s.artifact, 0)) for s in slices)
@@ -296,16 +290,8 @@ def to_toml(blueprint: Blueprint) -> str:
     return "\n".join(lines) + "\n"
 
 
-def read_for(
-    text: str, floor: Callable[[], Floor]
-) -> tuple[Blueprint | None, list[str], list[str]]:
-    """Parse a blueprint. Ask the cluster for its ``floor`` only if the result depends on it."""
+def read_user_blueprint(text: str) -> tuple[Blueprint | None, list[str], list[str]]:
+    """Parse a blueprint that is to be applied, as ``from_toml`` does, with Aether's defaults."""
     if len(text.encode(errors="replace")) > BLUEPRINT_SIZE.most:
         return None, [f"The text {BLUEPRINT_SIZE.exceeded}."], []
-    return from_toml(text, floor().instances if _depends_on_floor(plain(text)) else 1)
-
-
-def _depends_on_floor(text: str) -> bool:
-    if toml is None:
-        return False
-    return has_inline_slices(text) or _with_instances(text, 1) != text
+    return from_toml(text, FEWEST_INSTANCES)

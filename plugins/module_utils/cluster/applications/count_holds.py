@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps the autoscaler of 1.0.0-rc4 from slices, with thresholds that no load reaches.
+"""Keeps the autoscaler from slices, with thresholds that no load reaches.
 
 The thresholds hold whatever count a slice has, so scaling needs no new blueprint. maxInstances
 would: the autoscaler falls back to it from a higher count (docs/product-rc4.md 9).

@@ -16,9 +16,8 @@ from ...basics.findings import Finding
 from ...basics.limits import NAME_LENGTH
 from ...basics.names import base, is_artifact
 from ..report import short, some
-from .blueprints import Floor, Slice
+from .blueprints import FEWEST_INSTANCES, Slice
 
-RC4 = Floor(3, 2, False, True)
 VARIABLE = "aether_slice_instances"
 AMOUNT = re.compile(r"([0-9]{1,6})(?:\.0+)? ?(%?)")  # Jinja's round and / give 3.0
 AMOUNTS = "a whole number from 1, or a share of the members from 1% to 100%"
@@ -97,7 +96,6 @@ def counts_for(
     rule: CountRule,
     slices: Sequence[Slice],
     members: int,
-    floor: Floor = RC4,
     others: Collection[str] = (),
 ) -> RuledCounts:
     """Compute the counts of these slices, which have the numbers of their blueprints.
@@ -117,7 +115,7 @@ def counts_for(
             singletons.append(name)
             continue
         requested = amount.of(members)
-        count, limit = _nearest_possible(entry, requested, members, floor)
+        count, limit = _nearest_possible(entry, requested, members)
         if limit and not rule.for_all:
             sentence = f"{VARIABLE} sets {base(entry.artifact)} to {requested}, but {limit}."
             refusals.append(Finding("slice_instances", sentence))
@@ -136,7 +134,7 @@ def counts_for(
     return RuledCounts(counts, notes, refusals, _unknown_names(rule, known))
 
 
-def _nearest_possible(entry: Slice, requested: int, members: int, floor: Floor) -> tuple[int, str]:
+def _nearest_possible(entry: Slice, requested: int, members: int) -> tuple[int, str]:
     """Return the nearest count that Aether takes, and what forbids the requested one."""
     count = requested
     limit = ""
@@ -149,8 +147,8 @@ def _nearest_possible(entry: Slice, requested: int, members: int, floor: Floor) 
     if count < entry.own_minimum:
         count = entry.own_minimum
         limit = f"the minimum of its blueprint is {count}"
-    if count < floor.instances:
-        count = floor.instances
+    if count < FEWEST_INSTANCES:
+        count = FEWEST_INSTANCES
         limit = f"this Aether version needs {count} instances or more"
     return count, limit
 
@@ -171,23 +169,6 @@ def describe_changes(before: Mapping[str, int], after: Mapping[str, int]) -> str
     for artifact, count in sorted(after.items()):
         names_by_change.setdefault(f"{before[artifact]} -> {count}", []).append(short(artifact))
     return "; ".join(f"{some(names)} {change}" for change, names in names_by_change.items())
-
-
-def unheld_subscribers(slices: Sequence[Slice], subscribers: Collection[str]) -> list[str]:
-    """Warn where the user's minAvailable lets the autoscaler undo the count of a subscriber."""
-    names = [
-        short(entry.artifact)
-        for entry in slices
-        if entry.artifact in subscribers
-        if entry.minimum < entry.instances and not entry.default_minimum
-    ]
-    if not names:
-        return []
-    return [
-        f"Warning: minAvailable lets Aether's autoscaler unload an instance of {some(names)} when"
-        " the load falls. All messages to that slice are then lost, until a keeper or the playbook"
-        " site repairs it. To prevent that, remove minAvailable from the blueprint."
-    ]
 
 
 def scaled_counts(

@@ -20,7 +20,6 @@ HISTORY = "aether_schema_history"
 RUNNING_STATEMENTS = "SELECT pid, wait_event, query FROM pg_stat_activity WHERE state = 'active'"
 CANCEL = "SELECT pg_cancel_backend(PID)"
 SEE_MANUAL = 'see "A migration hangs" in docs/site/deploy-an-application.md'
-STATEMENT = "aether_deploy_allow=baseline"
 
 Files = Mapping[str, Mapping[str, int]]  # section of a database -> file -> checksum
 
@@ -70,17 +69,6 @@ def if_it_hangs(section: str) -> str:
         f" cancel it ({CANCEL}), and end what has blocked it. Then run migrations with"
         f" -e aether_migration_retry={section}. If none runs, {SEE_MANUAL}."
     )
-
-
-def unproven_baseline(section: str, version: int) -> Finding:
-    """Refuse a baseline until the user states that the history table agrees with it."""
-    sentence = (
-        f"A baseline does not change the database. If its table {HISTORY} lacks the row of a"
-        " migration, Aether runs that migration again at a later deployment. Check that the"
-        f" table of {section} has a row for each migration up to version {version}, and for each"
-        f" that was applied by hand: {SEE_MANUAL}. Then run this again, and state it."
-    )
-    return Finding("baseline", sentence, STATEMENT)
 
 
 def earlier_baselines(

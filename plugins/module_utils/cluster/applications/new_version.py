@@ -13,8 +13,8 @@ from dataclasses import dataclass
 from ...basics.findings import Finding
 from ...basics.names import base
 from ..report import short
-from .delivery import Sections
 from .needs import Manifest
+from .routes import Sections
 
 PARAMETER = re.compile(r"\{[^}]*\}")
 
@@ -101,7 +101,7 @@ def topics_of(manifests: Iterable[Manifest]) -> Sections:
     return {m.artifact: frozenset(one.section for one in m.subscriptions) for m in manifests}
 
 
-def lost_messages(replaced: Sections, has_durable_topics: bool = True) -> Iterator[str]:
+def lost_messages(replaced: Sections) -> Iterator[str]:
     """Announce the gap of subscribers that unload before their successors start.
 
     A topic drops what is published while it has no subscriber.
@@ -112,9 +112,8 @@ def lost_messages(replaced: Sections, has_durable_topics: bool = True) -> Iterat
         if sections
     ]
     if topics:
-        exception = " Only a durable topic may keep them." if has_durable_topics else ""
         yield (
             f"Messages to {', '.join(sorted(topics))} are lost while the subscriber is replaced,"
-            f" also in a rollback.{exception} The playbook switchover avoids that, on a second"
-            " cluster."
+            " also in a rollback. Only a durable topic may keep them. The playbook switchover"
+            " avoids that, on a second cluster."
         )

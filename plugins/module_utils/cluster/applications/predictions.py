@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What 1.0.0-rc4 refuses of an application, or cannot start (docs/product-rc4.md 9).
+"""What Aether refuses of an application, or cannot start (docs/product-rc4.md 9).
 
 It unloads the previous version before the new one loads, so a slice that fails there is an outage.
 """
@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from ...basics.findings import WARNING, Finding, about
 from ...basics.names import base
 from .libraries import SAME_PARTS, Library
-from .needs import OPEN_ROUTES, Manifest, MemberSettings, Route, bound_callers
+from .needs import Manifest, MemberSettings, Route
 
 # Values of Envelope-Version that a node loads. The empty one stands for a manifest without it.
 ENVELOPES = frozenset({"", "dev", *map(str, range(1000, 1008))})
@@ -52,6 +52,24 @@ def conflicts(
     yield from _equal_routes(known, others)
     if len(known) == len(names):  # an unread slice may be the subscriber
         yield from _without_subscriber(known)
+
+
+def bound_callers(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator[Finding]:
+    """Refuse slices that call another version than the blueprint has.
+
+    ``others``: slices that other blueprints call, each with such a blueprint.
+    """
+    versions = {base(m.artifact): m.artifact for m in manifests}
+    callers = {artifact: "the blueprint " + name for artifact, name in others.items()}
+    callers.update({called: m.artifact for m in manifests for called in m.calls})
+    text = (
+        "calls %s, and can call no other version, but the new one is %s. Build the caller with"
+        " that version, and deploy both together."
+    )
+    for called, caller in sorted(callers.items()):
+        new = versions.get(base(called), called)
+        if new != called:
+            yield about(caller, "bound", text % (called, new))
 
 
 def _without_subscriber(manifests: Sequence[Manifest]) -> Iterator[Finding]:
@@ -119,12 +137,12 @@ def closed_routes(
             f"{_named(for_users)} would refuse all users: the application's port knows none. Set"
             " aether_app_access: api_key and aether_api_keys, and run rolling_restart."
         )
-        yield Finding("closed_route", sentence, OPEN_ROUTES, level=WARNING)
+        yield Finding("closed_route", sentence, level=WARNING)
     if closed and "api_key" in access:
         sentence = f"These routes are not declared public, and need an API key: {_named(closed)}."
         if any(route.users == "role" for route in closed):
             sentence += " For a role, the key must have it in app_roles of aether_api_keys."
-        yield Finding("closed_route", sentence, OPEN_ROUTES, level=WARNING)
+        yield Finding("closed_route", sentence, level=WARNING)
 
 
 def _named(routes: Sequence[Route]) -> str:

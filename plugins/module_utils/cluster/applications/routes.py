@@ -20,10 +20,11 @@ from ...basics.findings import Opening
 from ..look import Look
 from ..model import Trouble, View
 from ..report import short
-from .delivery import Delivery, Sections
+from .delivery import Delivery
 from .placement import FAILED, LEAVING, LOADED
 
 RouteTable = Mapping[str, frozenset[str]]  # route -> the members to which it is forwarded
+Sections = Mapping[str, frozenset[str]]  # artifact -> the sections that name its topics
 NOT_SERVING = {LOADED, FAILED, *LEAVING}
 MOST_NAMED = 3  # routes in one sentence
 
@@ -60,7 +61,7 @@ class Routing:
 
     tables: Mapping[str, RouteTable] = field(default_factory=dict)  # by member
     routes: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
-    # By artifact, of the slices with routes or subscriptions: only their unloads do harm.
+    # By artifact, of the slices with routes or subscriptions: the members that run them.
     hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
     # By member: why its table is missing.
     unread: Mapping[str, Trouble] = field(default_factory=dict)
@@ -88,18 +89,6 @@ class Routing:
     def lost_slices(self) -> set[str]:
         return {loss.artifact for loss in self.lost()}
 
-    def unreachable_slices(self) -> set[str]:
-        """Find the slices that have lost routes or subscriptions. A start brings both back."""
-        return self.lost_slices().union(self.delivery.unsubscribed)
-
-    def forgotten_hosts(self, artifact: str) -> set[str]:
-        """Find the members that run the slice, but that some table does not name for it."""
-        forgotten: set[str] = set()
-        for table in self.tables.values():
-            for route in self.routes.get(artifact, ()):
-                forgotten |= self.hosts[artifact].difference(table.get(route, ()))
-        return forgotten
-
     def forgetting(self, members: Collection[str]) -> Routing:
         """Predict the routing after every table has dropped these members."""
         tables = {
@@ -117,7 +106,10 @@ class Routing:
         return replicated - self.lost_slices()
 
     def problems(self) -> list[str]:
-        return [*self.route_problems(), *self.delivery.problems()]
+        return [*self.route_problems(), *self.message_problems()]
+
+    def message_problems(self) -> list[str]:
+        return [sentence for _artifact, sentence in sorted(self.unsubscribed.items())]
 
     def route_problems(self) -> list[str]:
         """Describe the lost routes, and the tables that could not be read."""
@@ -140,7 +132,7 @@ class Routing:
         return {
             "lost": lost,
             "at_risk": sorted(self.at_risk()),
-            "lost_messages": sorted(self.delivery.losing_slices()),
+            "lost_messages": sorted(self.unsubscribed),
             "problems": self.problems(),
         }
 

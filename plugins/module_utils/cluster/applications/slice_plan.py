@@ -33,7 +33,6 @@ ALLOWABLE = {
     "dropped": "prune",
     "downtime": "allow_downtime",
     "starting": "allow_starting",
-    "lost_routes": "allow_lost_routes",
 }
 STAY = "stay"  # allows that slices which a blueprint has dropped run on without it
 
@@ -49,9 +48,6 @@ class Policy:
     accepts_minimum: bool = False
     # Also store a file that has nothing but slices, so a saved state knows that nothing is missing.
     keep_file: bool = False
-    ruled: frozenset[str] = frozenset()  # slices whose minimum only the file explains
-    keeps_single: bool = False  # no move may run a slice with one instance twice
-    cli: str = "aether-cli"
 
 
 class Change(NamedTuple):
@@ -74,7 +70,6 @@ class SlicePlan:
     step: Literal["none", "scale", "apply", "replace", "delete"] = "none"
     policy: Policy = Policy()
     artifact: str = ""  # the slice to scale
-    new_minimum: int = 0  # for that slice, if it was raised above the count
     id: str = ""  # the blueprint to apply or delete
     blueprint: Blueprint | None = None
     documents: Sequence[Document] = ()  # the blueprints in the cluster
@@ -85,7 +80,6 @@ class SlicePlan:
     slices: Mapping[str, Slice] = field(default_factory=dict)
     wanted: Mapping[str, int] = field(default_factory=dict)  # active instances that have room
     left: Sequence[str] = ()  # slices that run on without a blueprint
-    has_calls: bool = False  # whether a slice that starts calls another one
 
     refusals: Sequence[Finding] = ()
     remarks: Sequence[str] = ()
@@ -146,11 +140,8 @@ class Outcome:
 
 
 def as_shown(seen: Layout, artifact: str) -> Slice:
-    """The wanted number and the minimum. The runbook's API shows only the instances."""
-    number = seen.targets.get(artifact, 0)
-    if artifact not in seen.targets and not seen.states:
-        number = sum(instance.artifact == artifact for instance in seen.instances)
-    return Slice(artifact, number, seen.minimums.get(artifact, 0))
+    """Return the count and the minimum that the cluster wants for a slice."""
+    return Slice(artifact, seen.targets.get(artifact, 0), seen.minimums.get(artifact, 0))
 
 
 def plan_scale(
@@ -158,15 +149,11 @@ def plan_scale(
     artifact: str,
     instances: int,
     allowed: Collection[str] = (),
-    own_minimum: int = 0,
     away: Sequence[str] = (),
 ) -> SlicePlan:
-    """Plan to scale one slice.
-
-    ``own_minimum``: replaces a minimum that was raised. ``away``: of ``members_away``.
-    """
+    """Plan to scale one slice. ``away``: of ``members_away``."""
     versions = sorted(a for a in {*seen.targets, *seen.hosts} if base(a) == base(artifact))
-    if artifact not in versions and seen.states:
+    if artifact not in versions:
         others = ", ".join(versions) or "nor is another version"
         sentence = (
             f"{artifact} is not deployed ({others}). Scale what is, or apply a blueprint with this"
@@ -174,23 +161,18 @@ def plan_scale(
         )
         unknown = Finding("unknown_version" if versions else "unknown_slice", sentence)
         return SlicePlan(artifact=artifact, refusals=(unknown,))
-    replaced = [] if artifact in versions else versions  # by the runbook's API
-    findings = [_swap(artifact, ", ".join(replaced))] if replaced else []
     now = as_shown(seen, artifact)
-    minimum = own_minimum or now.minimum
-    if instances < minimum:
+    findings = []
+    if instances < now.minimum:
         sentence = (
             f"{artifact} cannot have {instances} instances: the minimum of its blueprint is"
-            f" {minimum}. First apply the blueprint, with a lower minAvailable."
+            f" {now.minimum}. First apply the blueprint, with a lower minAvailable."
         )
         findings.append(Finding("below_minimum", sentence))
-    plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed, away)
+    plan = _placed(seen, [Slice(artifact, instances, 0)], (), findings, allowed, away)
     if now.instances == instances:
         return replace(plan, artifact=artifact)
     what = f"{now.instances} -> {instances}"
-    if minimum < now.minimum:
-        what += f", and its minimum {now.minimum} -> {minimum}"
-        plan = replace(plan, new_minimum=minimum)
     return replace(plan, step="scale", artifact=artifact, differences=[Change(artifact, what)])
 
 
@@ -363,9 +345,7 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
             bad.update(
                 {i.node: "is %s %s" % (i.state, i.reason) for i in here if i.state != ACTIVE}
             )
-            # The runbook does not limit a node to one instance.
-            most = count if view.has_lifecycle else plan.counts.get(artifact, count)
-            if bad or not count <= len(here) <= most:
+            if bad or len(here) != count:
                 why = ", ".join("%s %s" % (node, what.strip()) for node, what in bad.items())
                 counts = len(here) - len(bad), count
                 text = "%s has %d of %d active" % (artifact, *counts)
@@ -380,9 +360,9 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
 
 
 def shows(view: View, artifact: str, plan: SlicePlan) -> bool:
-    """Whether a member shows the planned number and minimum. The runbook's API has neither."""
+    """Whether a member shows the planned number and minimum."""
     wanted, least = plan.slices.get(artifact), view.minimums.get(artifact, 0)
-    if wanted is None or not view.has_lifecycle:
+    if wanted is None:
         return True
     return wanted.instances == view.targets.get(artifact, 0) and (wanted.minimum or least) == least
 
@@ -391,10 +371,6 @@ def running_on(look: Look, artifact: str) -> list[str]:
     """The members that have loaded a slice by their own word, and that a member shows as active."""
     entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
     active = {entry.node for entry in entries if entry.state == ACTIVE}
-    if not look.witness.has_lifecycle:  # a member comes once for each of its instances
-        nodes = [e.node for e in look.witness.placed.get(artifact, ()) if e.state == ACTIVE]
-        silent = {view.id for view in look.views if not view.answers}
-        return sorted(node for node in nodes if node not in silent)
     loaded = [v.id for v in look.answering if v.loaded is None or artifact in v.loaded]
     return sorted(active.intersection(loaded))
 
@@ -432,8 +408,6 @@ def progress(look: Look, plan: SlicePlan) -> str:
     if not look.reliable:
         return NO_VIEW
     wanted, late = sum(plan.wanted.values()), too_few(look, plan)
-    if not (late or look.witness.has_lifecycle):  # there may be more than one for each node
-        wanted = sum(min(count, len(running_on(look, a))) for a, count in plan.counts.items())
     shown = {(entry.artifact, entry.node) for view in look.reliable for entry in view.instances}
     leaving = sum(artifact in plan.gone for artifact, _node in shown)
     sentences = []

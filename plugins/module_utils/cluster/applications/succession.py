@@ -4,12 +4,9 @@
 
 """Which running blueprint does a new one replace, and which slices run in another version?
 
-A new version of a blueprint usually has a new id, such as org.example:shop:1.1.0. But to the
-product each id is another blueprint, and it never gives the slices of one to another
-(docs/product.md 6). So the new version gets the id that runs.
-
-1.0.0-rc4 would take a new id, but each new leader schedules the slices of all listed blueprints,
-also of old versions. So the id stays there, too, although the product's own rollback needs two.
+A new version of a blueprint usually has a new id, such as org.example:shop:1.1.0. Aether would take
+that, but each new leader schedules the slices of all listed blueprints, also of old versions. So
+the new version gets the id that runs, although Aether's own rollback needs two.
 """
 
 from __future__ import annotations
@@ -38,10 +35,25 @@ def running_version(
     )
 
 
+def slice_owners(
+    documents: Sequence[Document], identity: str, running: Collection[str]
+) -> list[Document]:
+    """Leave out the other versions of the blueprint ``identity`` of which no slice runs.
+
+    A previous version shows again when Aether has removed its successor.
+    """
+
+    def is_taken_over(other: Document) -> bool:
+        is_version = other.id != identity and base(other.id) == base(identity)
+        return is_version and set(other.slices).isdisjoint(running)
+
+    return [document for document in documents if not is_taken_over(document)]
+
+
 def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[str, str]:
     """Blueprints whose slices another version of their id has taken over -> that one.
 
-    For a release that does that (docs/product-rc4.md 9). ``running``: slices with instances.
+    They stay listed (docs/product-rc4.md 9). ``running``: slices with instances.
     """
 
     def rank(document: Document) -> tuple[bool, Any]:

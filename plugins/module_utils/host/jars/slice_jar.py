@@ -23,25 +23,18 @@ from .archive import DEPENDENCIES, HEAD, RESOURCES, Jar, UnfitJar, opened
 BLUEPRINT = "META-INF/blueprint.toml"
 SLICE = re.compile(r"META-INF/slice/[^/]+\.manifest")
 ENVELOPE = re.compile(r"(?mi)^Envelope-Version: (.*)$")
-# The method by which the factory of a slice reads a value that is not optional.
-REQUIRED = re.compile(rb"\x01\x00[\x00-\x20]require(String|Int|Long|Double|Boolean|StringList)")
 # Resources that only the code of the factory names, from the library resource-interceptors.
 INTERCEPTOR = re.compile(rb"org/pragmatica/aether/resource/interceptor/(\w+Interceptor)")
 # What differs in each build, as a file and as lines of a manifest.
 BUILD = re.compile(r"META-INF/(MANIFEST\.MF|maven/.*)")
 BUILT_AT = re.compile(r"(?m)^(#|generated\.timestamp=).*$")
-REQUEST_TYPES = re.compile(r"(?m)^request\.classes=(.+)$")
 # What a slice does by itself.
-OWN_WORK = re.compile(
-    r"(?m)^(reactive|pg\.notifications|scheduled\.tasks|(stream|topic)\.subscriptions)\.count=[^0]"
-)
+OWN_WORK = re.compile(r"(?m)^reactive\.count=[^0]")
 # Entries that name a section -> the kind of resource. Those of "resource" have it as their type.
 KINDS = {
     "resource": "",
     "publish.topic": "Publisher",
-    "topic.subscription": "Subscriber",
     "stream.publisher": "StreamPublisher",
-    "stream.subscription": "StreamSubscriber",
     "stream.access": "StreamAccess",
 }
 # The product takes the first version that a pattern such as ^1.0.0 or [1.0.0,2.0.0) allows.
@@ -78,10 +71,7 @@ def read_slice(jar: Jar) -> Manifest:
             raise NoSlice(jar, "is no slice: its manifest has no Slice-Artifact")
         factory = about.get("Slice-Class", "")
         texts = [archive.text(name) for name in filter(SLICE.fullmatch, archive.entries)]
-        # 1.0.0-alpha has the factory only among the classes of the slice.
-        named = re.compile(
-            r"(?m)^(slice\.factory=|impl\.classes=(.*,)?)%s(,|$)" % re.escape(factory)
-        )
+        named = re.compile(rf"(?m)^slice\.factory={re.escape(factory)}$")
         text = next(filter(named.search, texts), "")
         code_file = factory.replace(".", "/") + ".class"
         code = archive.read(code_file)
@@ -97,21 +87,17 @@ def read_slice(jar: Jar) -> Manifest:
             calls,
             # Without a manifest of its own, any of them may be the one that a node reads.
             not any(map(OWN_WORK.search, [text] if text else texts)),
-            bool(REQUIRED.search(code)),
             libraries,
             _sections(archive.text(RESOURCES)),
-            subscriptions=_handlers(text, "topic.subscription", "subscription"),
-            consumers=_handlers(text, "stream.subscription", "stream"),
-            scheduled_tasks=_handlers(text, "scheduled.task", "scheduled"),
-            request_types=sum(len(line.split(",")) for line in REQUEST_TYPES.findall(text)),
+            subscriptions=_handlers(text, "subscription"),
+            consumers=_handlers(text, "stream"),
+            scheduled_tasks=_handlers(text, "scheduled"),
             envelope=envelope[1].strip() if envelope else "",
         )
 
 
-def _handlers(manifest: str, kind: str, category: str) -> tuple[Handler, ...]:
-    """The handlers that April's builds list as ``kind``, and 1.0.0-rc4 under ``category``."""
-    entries = _entries(manifest, kind)
-    entries += [e for e in _entries(manifest, "reactive") if e.get("category") == category]
+def _handlers(manifest: str, category: str) -> tuple[Handler, ...]:
+    entries = [e for e in _entries(manifest, "reactive") if e.get("category") == category]
     return tuple(sorted(Handler(e.get("config", ""), e.get("method", "")) for e in entries))
 
 
@@ -120,7 +106,7 @@ def _resources(manifest: str, code: bytes) -> Iterator[Resource]:
         for entry in _entries(manifest, name):
             if "config" in entry:
                 yield Resource(kind or entry["type"], entry["config"])
-    for entry in _entries(manifest, "reactive"):  # from 1.0.0-rc4 on
+    for entry in _entries(manifest, "reactive"):
         if entry.get("category") == "subscription" and "config" in entry:
             yield Resource("Subscriber", entry["config"])
     for interceptor in sorted(set(INTERCEPTOR.findall(code))):

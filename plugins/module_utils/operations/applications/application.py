@@ -2,83 +2,73 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Module aether_application: shows what is released, and repairs migrations of databases."""
+"""Module aether_application: shows what is released, and runs a failed migration again."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from textwrap import wrap
 
-from ...basics.errors import AetherError, Data, Options
+from ...basics.errors import Data, Options
 from ...basics.findings import Finding
-from ...basics.option_names import named
 from ...basics.options import options
 from ...cluster.applications.migrations import (
     COMPLETED,
     FAILED,
-    SEE_MANUAL,
     UNFINISHED,
     if_it_hangs,
-    unproven_baseline,
 )
 from ...cluster.applications.slice_table import slice_table
 from ...cluster.report import WIDTH, columns
 from ..session import Session, common_result
-from ..via_leader import ask, bad_input, key_refusals, nobody_answers, refused, write_through
+from ..via_leader import ask, key_refusals, nobody_answers, refused, write_through
 from .migrate import UNKNOWN, wait_for, why_failed
 from .released import Record, read_documents
 
-ARGUMENT_SPEC = options(retry=str, baseline=str, version=int, timeout=600.0, allow=[])
-NO_BASELINE = (
-    "rejects a baseline while a migration runs, and once any has run. To repair a migration,"
-    f" {SEE_MANUAL}."
-)
-VARIABLES = {
-    "retry": "aether_migration_retry",
-    "baseline": "aether_migration_baseline",
-    "allow": "aether_deploy_allow",
-}
+ARGUMENT_SPEC = options(retry=str, timeout=600.0)
+VARIABLES = {"retry": "aether_migration_retry"}
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``bad_input``, ``cannot``, ``refused``, ``not_migrated``,
-    ``write_failed``, ``no_member_answers``.
-    """
-    if params["retry"] and params["baseline"]:
-        both = f"{named('retry')} runs a migration again, {named('baseline')} skips it."
-        raise bad_input([f"{both} Give one of them."])
-    look, text, name = session.look(), "", params["retry"] or params["baseline"]
-    applications, databases = list[Data](), list[Data]()
+    """Raises AetherError: ``refused``, ``not_migrated``, ``write_failed``, ``no_member_answers``."""
+    look = session.look()
+    applications: list[Data] = []
+    databases: list[Data] = []
     tables: Data = {"application_table": [], "database_table": []}
-    if not session.dialect.CAN_APPLY:
-        text = "The API '%s' has no applications and migrations." % session.dialect.NAME
-        if name:
-            raise AetherError("cannot", text)
-    elif not look.reliable and not name:
-        text = nobody_answers(look).message
-    else:
-        if name:
-            text = _repair(name, params, session)
-        for document in read_documents(session):
-            record = Record.read(session, document.id).data
-            applications.append(
-                {
-                    "blueprint": document.id,
-                    "version": record.get("version", document.id),
-                    "since": record.get("at"),
-                    "outcome": "interrupted" if "text" in record else record.get("outcome"),
-                    "slices": dict(document.slices),
-                }
-            )
-        for section, schema in sorted(ask(session, session.dialect.schemas).items()):
-            reason = why_failed(session, section) if schema.status == FAILED else None
-            status = schema.status.lower()
-            about = {"version": schema.version, "migration": schema.last, "status": status}
-            databases.append({"name": section, **about, "reason": reason})
+    if look.reliable or params["retry"]:
+        text = _retry(session, params["retry"], params["timeout"]) if params["retry"] else ""
+        applications = list(_read_applications(session))
+        databases = list(_read_databases(session))
         tables["application_table"] = _application_table(applications)
         tables["database_table"] = _table(databases, "(no application has migrations)")
-        text = text or "%d applications, %d databases." % (len(applications), len(databases))
+        text = text or f"{len(applications)} applications, {len(databases)} databases."
+    else:
+        text = nobody_answers(look).message
     tables.update(applications=applications, databases=databases, slice_table=slice_table(look))
     return common_result(session, look, msg=text, **tables)
+
+
+def _read_applications(session: Session) -> Iterator[Data]:
+    for document in read_documents(session):
+        record = Record.read(session, document.id).data
+        yield {
+            "blueprint": document.id,
+            "version": record.get("version", document.id),
+            "since": record.get("at"),
+            "outcome": "interrupted" if "text" in record else record.get("outcome"),
+            "slices": dict(document.slices),
+        }
+
+
+def _read_databases(session: Session) -> Iterator[Data]:
+    for section, schema in sorted(ask(session, session.dialect.schemas).items()):
+        yield {
+            "name": section,
+            "version": schema.version,
+            "migration": schema.last,
+            "status": schema.status.lower(),
+            "reason": why_failed(session, section) if schema.status == FAILED else None,
+        }
 
 
 def _application_table(applications: list[Data]) -> list[str]:
@@ -103,38 +93,32 @@ def _table(entries: list[Data], without: str) -> list[str]:
     return columns([[name.upper() for name in entries[0]], *rows])
 
 
-def _repair(name: str, params: Options, session: Session) -> str:
-    """Returns what was done, as a sentence."""
-    told, found = ask(session, session.dialect.schemas), key_refusals("OPERATOR", session)
-    known = told.get(name, UNKNOWN)
-    version = known.version if params["version"] is None else params["version"]
-    is_done = known.status == COMPLETED and (params["retry"] or version == known.version)
-    if name not in told:
-        text = "The cluster knows no migration of %s. It knows those of: %s."
-        found.append(Finding("no_migration", text % (name, ", ".join(sorted(told)) or "none")))
-    elif params["retry"] and known.status in UNFINISHED:
-        text = "The migration %s of %s is not over, and only one that has failed can run again. %s"
-        found.append(Finding("migrating", text % (known.last, name, if_it_hangs(name))))
-    elif params["baseline"] and not is_done:
-        session.require(session.slice_rules.can_baseline(), NO_BASELINE)
-        if "baseline" not in params["allow"]:
-            found.append(unproven_baseline(name, version))
-    if found:
-        raise refused(found)
-    if is_done:
-        return "%s has the version %d already." % (name, known.version)
-    request, why = (
-        session.dialect.baseline(name, version),
-        "%s counts as version %d" % (name, version),
-    )
-    if params["retry"]:
-        request, why = session.dialect.retry(name), "%s runs again" % known.last
-    write_through(
-        session, request, why, lambda: ask(session, session.dialect.schemas).get(name) != known
-    )
+def _retry(session: Session, name: str, timeout: float) -> str:
+    """Run the failed migration of a database again. Returns what was done, as a sentence."""
+    schemas = ask(session, session.dialect.schemas)
+    refusals = key_refusals("OPERATOR", session)
+    schema = schemas.get(name, UNKNOWN)
+    if name not in schemas:
+        known = ", ".join(sorted(schemas)) or "none"
+        sentence = f"The cluster knows no migration of {name}. It knows those of: {known}."
+        refusals.append(Finding("no_migration", sentence))
+    elif schema.status in UNFINISHED:
+        sentence = (
+            f"The migration {schema.last} of {name} is not over, and only one that has failed can"
+            f" run again. {if_it_hangs(name)}"
+        )
+        refusals.append(Finding("migrating", sentence))
+    if refusals:
+        raise refused(refusals)
+    if schema.status == COMPLETED:
+        return f"{name} has the version {schema.version} already."
+
+    def took_effect() -> bool:
+        return ask(session, session.dialect.schemas).get(name) != schema
+
+    why = f"{schema.last} runs again"
+    write_through(session, session.dialect.retry(name), why, took_effect)
     if session.check_mode:
-        return "In check mode nothing was sent: %s." % why
-    wait_for(session, [name], params["timeout"])
-    if params["baseline"] and known.status in UNFINISHED:
-        return f"{why}. Run rolling_restart now: until then the leader starts no other migration."
-    return "%s." % why
+        return f"In check mode nothing was sent: {why}."
+    wait_for(session, [name], timeout)
+    return f"{why}."

@@ -13,33 +13,33 @@ from ...basics.names import as_node_writes
 from ...basics.option_names import named
 from ...basics.text_files import read_text
 from ...cluster.applications.blueprints import (
+    FEWEST_INSTANCES,
     Blueprint,
     coordinate_findings,
     count_findings,
     from_data,
-    read_for,
+    read_user_blueprint,
 )
-from ...cluster.applications.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
-from ..route_security import refused_overrides
+from ...cluster.applications.slice_plan import ALLOWABLE, Outcome, Policy, SlicePlan, progress
+from ..routes import checking_routes
 from ..session import Session, common_result
 from ..via_leader import bad_input
 from .blueprint_limits import past_limits
 from .count_plan import count_members, plan_counts, rule_of, with_ruled_counts
 from .counts import apply_exactly
+from .executor import Executor
+from .held_counts import hold_counts
 from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
-from .own_counts import doubtful_subscribers
 from .planning import (
     as_successor,
-    doubling_refusals,
-    first_look,
     plan_blueprint,
     plan_deletion,
     plan_scaling,
     validate,
 )
 from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
-from .released import Record, read_documents
+from .released import read_documents
 from .results import blueprint_result
 from .rollback import carry_out_or_roll_back
 
@@ -53,7 +53,7 @@ ARGUMENT_SPEC: Data = {
         "elements": "dict",
         "options": {
             "artifact": {"type": "str", "required": True},
-            "instances": {"type": "int", "default": 1},
+            "instances": {"type": "int", "default": FEWEST_INSTANCES},
             "min_available": {"type": "int", "aliases": ["minAvailable"]},
         },
     },
@@ -64,14 +64,12 @@ ARGUMENT_SPEC: Data = {
     "prune": {"type": "bool", "default": False},
     "allow": ALLOW_SPEC,
     "allow_downtime": {"type": "bool", "default": False},
-    "allow_lost_routes": {"type": "bool", "default": False},
     "allow_swap": {"type": "bool", "default": False},
     "allow_unplaceable": {"type": "bool", "default": False},
     "allow_starting": {"type": "bool", "default": False},
     "rollback_on_failure": {"type": "bool", "default": False},
     "timeout": {"type": "float", "default": 60.0},
     "stable_for": {"type": "float", "default": 1.0},
-    "cli": {"type": "str", "default": "aether-cli"},
 }
 OPTION_RULES = {
     "mutually_exclusive": [("artifact", "id", "src", "content")],
@@ -102,17 +100,11 @@ def usage() -> str:
 
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``refused``, ``rejected``, ``failed``, ``not_settled``,
-    ``overruled``, ``write_failed``, ``no_member_answers``, ``cannot``, ``routes_at_risk``,
-    ``lost_routes``.
+    ``overruled``, ``write_failed``, ``no_member_answers``, ``cannot``, ``lost_routes``.
     """
     params = {**params, **{n: as_node_writes(params[n]) for n in ("artifact", "id") if params[n]}}
     rule = rule_of(params)
-    blueprint, remarks = read_options(params, session)
-    lack = f"does not accept whole blueprints. Scale each slice with {named('artifact')}."
-    session.require(params["artifact"] or session.dialect.CAN_APPLY, lack)
-    refusals = refused_overrides(session, blueprint) if blueprint else []
-    if refusals and params["state"] == "present":
-        raise refused(refusals)
+    blueprint, remarks = read_options(params)
     if params["validate_only"]:
         look = session.observe()
         errors, warnings = validate(session, blueprint) if blueprint else ([], [])
@@ -121,7 +113,7 @@ def run(params: Options, session: Session) -> Data:
         remarks += warnings
         text = " ".join(["The options are valid.", *remarks])
         return common_result(session, look, msg=text, remarks=remarks)
-    first_look(session)
+    session.look()
     if not (blueprint or params["artifact"] or params["id"]):
         return apply_exactly(session, rule, policy_of(params), params["rollback_on_failure"])
     return change_slices(params, session, blueprint, remarks)
@@ -132,61 +124,52 @@ def change_slices(
 ) -> Data:
     """Plan, copy, carry out, and roll back if needed. An error gets the result so far."""
     plan = SlicePlan()
-    rollout = None
+    executor = None
     try:
         plan = plan_change(params, session, blueprint)
         if plan.refusals:
             raise refused(plan.refusals)
         if plan.applies:
             plan = provide_jars(session, plan)
-        rollout = session.slices.rollout(plan)
-        if plan.step == "delete" and (interrupted := Record.read(session, plan.id).former):
-            rollout.stop_stand_in(interrupted.blueprint)
-        with rollout.guarding_routes():
-            carry_out_or_roll_back(session, rollout, plan, always=params["rollback_on_failure"])
+        executor = Executor(session, plan)
+        with checking_routes(session):
+            carry_out_or_roll_back(executor, always=params["rollback_on_failure"])
         if plan.artifact:
             remarks = [*remarks, *hold_count(params, session)]
     except AetherError as error:
-        rollout = rollout or session.slices.rollout(plan)
-        remarks = [*remarks, *plan.remarks, *rollout.outcome.remarks]
+        outcome = executor.outcome if executor else Outcome(plan)
+        remarks = [*remarks, *plan.remarks, *outcome.remarks]
         rolled_back = error.data.get("rolled_back")
-        error.data["result"] = blueprint_result(session, rollout, remarks, "", rolled_back)
+        error.data["result"] = blueprint_result(session, outcome, remarks, "", rolled_back)
         raise
-    outcome = rollout.outcome
+    outcome = executor.outcome
     lingering = still_unloading(session.entries.lingering)
     remarks = [*remarks, *plan.remarks, *outcome.remarks, *lingering]
     head = verdict(params, session, outcome.plan, blueprint)
-    return blueprint_result(session, rollout, remarks, head)
+    return blueprint_result(session, outcome, remarks, head)
 
 
 def hold_count(params: Options, session: Session) -> list[str]:
-    """Let the minimum of a scaled slice rise to its count. Returns remarks."""
+    """Keep the autoscaler from a scaled slice, if the rule names it. Returns remarks."""
     artifact = params["artifact"]
-    counts = plan_counts(session, rule_of(params), count_members(session.last)).counts
-    if artifact not in counts and artifact not in doubtful_subscribers(session):
+    if artifact not in plan_counts(session, rule_of(params), count_members(session.last)).counts:
         return []
-    remarks, warnings = session.slices.hold_counts({artifact: params["instances"]})
+    remarks, warnings = hold_counts(session, [artifact])
     return [*remarks, *warnings]
 
 
 def policy_of(params: Options) -> Policy:
-    may_double = "only_instance" in params["allow"] or params["allow_lost_routes"]
     return Policy(
         allowed=frozenset(code for code, option in ALLOWABLE.items() if params[option]),
         timeout=params["timeout"],
         stable_for=params["stable_for"],
-        keeps_single=params["state"] == "present" and not may_double,
-        cli=params["cli"],
     )
 
 
 def plan_change(params: Options, session: Session, blueprint: Blueprint | None) -> SlicePlan:
     policy = policy_of(params)
     if params["artifact"]:
-        plan = plan_scaling(session, params["artifact"], params["instances"], policy)
-        if plan.refusals or not plan.changes:
-            return plan
-        return replace(plan, refusals=doubling_refusals(session, plan.counts, policy))
+        return plan_scaling(session, params["artifact"], params["instances"], policy)
     if blueprint is None or params["state"] == "absent":
         return plan_deletion(session, blueprint.id if blueprint else params["id"], policy)
     documents = read_documents(session)
@@ -208,12 +191,10 @@ def with_predictions(session: Session, plan: SlicePlan, allowed: list[str]) -> S
     """Add what the JARs say about slices that start or go."""
     seen = session.last.layout
     starting = [a for a, count in plan.wanted.items() if count and not seen.active(a)]
-    doubling = doubling_refusals(session, plan.counts, plan.policy)
     if not (starting or plan.gone):  # only counts change, so no JAR is fetched
-        return replace(plan, refusals=doubling)
+        return plan
     jars = Jars(session, session.last)
     findings, remarks = predict(plan, jars, read_manifests(jars, starting))
-    findings += [replace(finding, option=None) for finding in doubling]  # one option for all codes
     refusals, warnings = refusals_and_warnings(findings, allowed)
     if not refusals and set(starting).difference(seen.targets):
         refusals = unlisted_members(session)
@@ -229,13 +210,13 @@ def verdict(params: Options, session: Session, plan: SlicePlan, given: Blueprint
         name = plan.artifact or params["id"] or (given.id if given else plan.id)
         verb = "would be" if session.check_mode else "is"
         return summary(name, f"{verb} {DONE[plan.step]}", plan)
-    if plan.artifact and session.actions and not session.check_mode:  # extra instances have gone
+    if plan.artifact and session.actions and not session.check_mode:  # its count is held now
         return f"{plan.artifact} is scaled to {params['instances']}."
     current = progress(session.last, plan) or f"{plan.id} is not there."
     return f"Nothing differs: {current}"
 
 
-def read_options(params: Options, session: Session) -> tuple[Blueprint | None, list[str]]:
+def read_options(params: Options) -> tuple[Blueprint | None, list[str]]:
     """(the blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
     names = ("artifact", "instances", "id", "slices", "src", "content")
     given = {name for name in names if params[name] is not None}
@@ -255,7 +236,7 @@ def read_options(params: Options, session: Session) -> tuple[Blueprint | None, l
         found = coordinate_findings(params["id"] + version, "id")
     else:
         text = read_text(params["src"]) if "src" in given else params["content"]
-        blueprint, found, remarks = read_for(text, lambda: session.dialect.FLOOR)
+        blueprint, found, remarks = read_user_blueprint(text)
     if found:
         raise bad_input(found)
     return blueprint, remarks

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether the cluster can store a user's blueprint. Rollbacks and repairs are not checked."""
+"""Whether the cluster can store a user's blueprint. Rollbacks are not checked."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ...cluster.applications.stored_limits import too_many_settings, too_many_sl
 from ...saving.blueprint_files import as_note, note_of
 from ..session import Session
 
-COPIES = 3  # while a file is replaced: its own note, that of the rollback, and the stand-in's
+COPIES = 3  # while a file is replaced: its own note, that of the rollback, and a reserve
 
 
 def past_limits(session: Session, plan: SlicePlan) -> list[Finding]:

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from ...basics.text_files import read_text
-from ...cluster.applications.blueprints import Blueprint, Floor, read_for
+from ...cluster.applications.blueprints import Blueprint, read_user_blueprint
 from ...cluster.applications.migration_files import misnamed
 from ...cluster.applications.needs import Manifest
 from ...host.jars.archive import UnfitJar, verify
@@ -30,22 +30,20 @@ class Build:
     search: JarSearch
 
 
-def read_build(
-    source: Path, folders: Sequence[Path], floor: Callable[[], Floor] = lambda: Floor(3, 2)
-) -> Build:
-    """Raises AetherError (``bad_input``)."""
+def read_build(source: Path, folders: Sequence[Path]) -> Build:
+    """Read a blueprint, and find its JARs in the folders. Raises AetherError (``bad_input``)."""
     try:
-        return _read(source, JarSearch(folders), floor)
+        return _read(source, JarSearch(folders))
     except UnfitJar as error:
         raise bad_input([str(error)]) from error
 
 
-def _read(source: Path, search: JarSearch, floor: Callable[[], Floor]) -> Build:
+def _read(source: Path, search: JarSearch) -> Build:
     jar = read_blueprint(source) if source.suffix == ".jar" else None
     if jar and (mistakes := misnamed(jar.checksums)):
         raise bad_input(mistakes)
     text = jar.text if jar else read_text(str(source))
-    blueprint, mistakes, remarks = read_for(text, floor)
+    blueprint, mistakes, remarks = read_user_blueprint(text)
     if blueprint is None:
         raise bad_input(mistakes)
     found = find_jars([entry.artifact for entry in blueprint.slices], search)

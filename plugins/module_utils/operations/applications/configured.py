@@ -4,7 +4,7 @@
 
 """What the members are configured with: ports, repositories and sections.
 
-1.0.0-rc4 shows only overrides (docs/product-rc4.md 9), so its ``aether.toml`` is read on the hosts.
+The API shows only overrides (docs/product-rc4.md 9), so ``aether.toml`` is read on the hosts.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from ..session import Session
 from ..via_leader import able, ask
 
 Values = Mapping[str, str]  # by names such as app-http.port
-DEFAULTS = {"app-http.security_mode": "api-key"}  # of 1.0.0-rc4
+DEFAULTS = {"app-http.security_mode": "api-key"}
 
 
 def member_settings(session: Session) -> list[MemberSettings]:

@@ -28,16 +28,15 @@ from ...cluster.applications.count_rule import (
     read_rule,
     scaled_counts,
 )
-from ...cluster.applications.extra_instances import wanted_counts
 from ...cluster.applications.slice_plan import Policy
 from ...cluster.look import Look
 from ...cluster.report import short
+from ...saving.blueprint_files import as_written
 from ..session import Session
-from ..via_leader import bad_input, refused
-from .own_counts import counts_to_hold, declared_slices, doubtful_subscribers, fitted_counts
+from ..via_leader import ask, bad_input, refused
+from .released import read_documents
 
 RULE_SPEC: Data = {"slice_instances": {"type": "raw"}}
-NO_BLUEPRINTS = f"{VARIABLE} has no effect: the API of these members shows no blueprints."
 
 
 @dataclass(frozen=True)
@@ -45,8 +44,8 @@ class CountPlan:
     """What the rule and the blueprints ask of the slices that run."""
 
     ruled: RuledCounts = field(default_factory=RuledCounts)
-    running: Mapping[str, int] = field(default_factory=dict)  # without extra instances
-    own: Mapping[str, int] = field(default_factory=dict)  # of other slices; see own_counts.py
+    running: Mapping[str, int] = field(default_factory=dict)
+    own: Mapping[str, int] = field(default_factory=dict)  # of other slices, in a removal
 
     @property
     def counts(self) -> dict[str, int]:
@@ -83,26 +82,18 @@ def plan_counts(
 ) -> CountPlan:
     """Compare the counts for so many members with the last look. ``shrinks``: in a removal."""
     look = session.last
-    floor = session.dialect.FLOOR
-    has_own_counts = look.layout.targets and (shrinks or floor.holds_counts)
-    if not (look.reliable and (rule or has_own_counts)):
+    running = look.layout.targets
+    if not (look.reliable and (rule or (running and shrinks))):
         return CountPlan()
-    if not session.dialect.CAN_APPLY:
-        return CountPlan(RuledCounts(warnings=[NO_BLUEPRINTS] if rule else []))
-    running = _running_counts(session)
-    declared = declared_slices(session)
-    slices = [_with_own_minimum(session, s, rule, members) for s in _deployed(look, declared)]
-    ruled = counts_for(rule, slices, members, floor, running)
+    declared = _declared_slices(session)
+    ruled = counts_for(rule, _deployed(look, declared), members, running)
     others = {a: entry for a, entry in declared.items() if a not in ruled.counts}
-    own = counts_to_hold(session, others, running)
-    if shrinks:
-        own.update(fitted_counts(others, running, members))
-    return CountPlan(ruled, running, own)
+    return CountPlan(ruled, running, _fitted_counts(others, running, members) if shrinks else {})
 
 
 def plan_given_counts(session: Session, counts: Mapping[str, int]) -> CountPlan:
     """Compare counts that a plan has fixed with the last look."""
-    running = _running_counts(session)
+    running = session.last.layout.targets
     deployed = {artifact: count for artifact, count in counts.items() if artifact in running}
     return CountPlan(RuledCounts(deployed), running)
 
@@ -114,14 +105,14 @@ def with_ruled_counts(
     policy: Policy,
     keeps_scaled: bool = False,
 ) -> tuple[Blueprint, Policy, list[str]]:
-    """Give a blueprint the rule's counts, and make each count its minimum where that is needed.
+    """Give a blueprint the rule's counts, and hold these against the autoscaler.
 
     ``keeps_scaled``: a slice that was scaled up keeps its count, unless the rule gives it one.
     Returns it with the policy for it, and remarks. Raises AetherError: ``refused``, ``bad_input``.
     """
     look = session.last
-    running = _running_counts(session)
-    ruled = counts_for(rule, blueprint.slices, count_members(look), session.dialect.FLOOR, running)
+    running = session.last.layout.targets
+    ruled = counts_for(rule, blueprint.slices, count_members(look), running)
     if ruled.refusals:
         raise refused(ruled.refusals)
     room = len(look.layout.on_duty)
@@ -130,48 +121,28 @@ def with_ruled_counts(
         policy = replace(policy, allowed=policy.allowed | {"unplaceable"})
     unruled = [entry for entry in blueprint.slices if entry.artifact not in ruled.counts]
     kept = {}
-    if keeps_scaled and running and not session.dialect.FLOOR.holds_counts:
-        kept = scaled_counts(running, declared_slices(session).values(), unruled)
+    if keeps_scaled and running:
+        kept = scaled_counts(running, _declared_slices(session).values(), unruled)
     remarks = [
         *ruled.notes,
         *(f"Warning: {sentence}" for sentence in ruled.warnings),
         *(f"{short(a)} was scaled, and keeps {count} instances." for a, count in kept.items()),
         *lowering_warnings(running, with_scaled_counts(blueprint, kept).slices, ruled.counts),
     ]
-    if not session.dialect.FLOOR.holds_counts:
-        held = with_holds(_rewritten(blueprint, ruled.counts, {}), ruled.counts)
-        return with_scaled_counts(held, kept), policy, remarks
-    unheld = [s for s in blueprint.slices if s.default_minimum and s.minimum < s.instances]
-    counts = {**{entry.artifact: entry.instances for entry in unheld}, **ruled.counts}
-    # Only the file tells these minimums from the user's.
-    needs_file = frozenset({*ruled.counts, *doubtful_subscribers(session)})
-    policy = replace(policy, keep_file=True, ruled=needs_file)
-    return _rewritten(blueprint, counts, counts), policy, remarks
+    held = with_holds(_rewritten(blueprint, ruled.counts), ruled.counts)
+    return with_scaled_counts(held, kept), policy, remarks
 
 
-def _rewritten(
-    blueprint: Blueprint, counts: Mapping[str, int], minimums: Mapping[str, int]
-) -> Blueprint:
-    slices = tuple(
-        entry.with_count(
-            counts.get(entry.artifact, entry.instances), minimums.get(entry.artifact, 0)
-        )
-        for entry in blueprint.slices
-    )
+def _rewritten(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+    slices = tuple(s.with_count(counts.get(s.artifact, s.instances)) for s in blueprint.slices)
     if slices == blueprint.slices:
         return blueprint
-    rewritten = with_counts(blueprint, counts, minimums)
+    rewritten = with_counts(blueprint, counts)
     if rewritten.slices == slices:
         return rewritten
-    if blueprint.more and minimums:  # a minimum alone is no reason to refuse
-        return _rewritten(blueprint, counts, {})
     if blueprint.more:
         raise bad_input([f"For {VARIABLE}, begin each slice of the blueprint with [[slices]]."])
     return made_of(blueprint.id, slices)
-
-
-def _running_counts(session: Session) -> dict[str, int]:
-    return {**session.last.layout.targets, **wanted_counts(session.slices.extra_instances())}
 
 
 def _deployed(look: Look, declared: Mapping[str, Slice]) -> list[Slice]:
@@ -183,9 +154,27 @@ def _deployed(look: Look, declared: Mapping[str, Slice]) -> list[Slice]:
     ]
 
 
-def _with_own_minimum(session: Session, entry: Slice, rule: CountRule, members: int) -> Slice:
-    """Look behind a minimum that is in the way: it may have been raised."""
-    amount = rule.amount_for(entry.artifact)
-    if amount is None or entry.minimum <= min(amount.of(members), members):
-        return entry
-    return replace(entry, minimum=session.slice_rules.own_minimum(entry.artifact) or 1)
+def _declared_slices(session: Session) -> dict[str, Slice]:
+    """Return the slices of all blueprints. Without a kept file, a slice has the minimum 0."""
+    documents = read_documents(session)
+    overrides = ask(session, session.dialect.overrides)
+    # Called slices come first, because another blueprint may list them with more instances.
+    slices = [Slice(called, 1, 1) for document in documents for called in document.dependencies]
+    for document in documents:
+        in_file = as_written(overrides, document.id)
+        for artifact, count in document.slices.items():
+            entry = in_file.get(artifact, Slice(artifact, count, 0))
+            # A count that people have scaled down is only in the cluster's blueprint.
+            slices.append(replace(entry, written_instances=min(count, entry.own_instances)))
+    return {entry.artifact: entry for entry in slices}
+
+
+def _fitted_counts(
+    slices: Mapping[str, Slice], running: Mapping[str, int], members: int
+) -> dict[str, int]:
+    """Lower the counts that were raised beyond so many members, but not below their blueprints."""
+    return {
+        artifact: members
+        for artifact, entry in slices.items()
+        if entry.own_instances <= members < running.get(artifact, 0)
+    }

@@ -8,36 +8,37 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterable, Mapping
-from contextlib import ExitStack
 from dataclasses import replace
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
+from ...basics.waiting import SOON, Polled
 from ...cluster.applications.count_rule import CountRule, describe_changes
 from ...cluster.applications.placement import NEXT_SLICE_AFTER
 from ...cluster.applications.slice_plan import Policy, SlicePlan, running_on
 from ...cluster.members.refusals import unsafe_to_write
-from ...cluster.members.serving_capacity import Room
 from ...cluster.report import short
-from ..generation import Rollout
+from ..routes import checking_routes
 from ..session import Session, common_result
-from ..via_leader import failing_with
+from ..via_leader import failing_with, write_through
 from .count_plan import RULE_SPEC, CountPlan, count_members, plan_counts, plan_given_counts, rule_of
+from .executor import Executor
+from .held_counts import hold_counts
 from .messages import refused
-from .planning import doubling_refusals, layout_of, plan_scaling
+from .planning import layout_of, plan_scaling
 from .rollback import carry_out_or_roll_back
+from .slices import scale_slice
 
 ARGUMENT_SPEC = {
     **RULE_SPEC,
-    **options(leaving=[], most_instances=0, command="ansible-playbook"),
-    **options(has_shrunk=False),
+    **options(leaving=[], command="ansible-playbook", has_shrunk=False),
     "counts": {"type": "dict", "default": {}},
 }
 # As at the end of any change of members, an instance that the product withholds is only reported.
 AFTER_CHANGE = Policy(allowed=frozenset(), accepts_minimum=True)
 WAIT = "Aether usually replaces a stuck instance by itself within six minutes. Wait for that."
 RUN_SITE = "Then run the playbook site, which starts what is still missing:"
-STEPWISE = "Scaling down, one instance at a time."
+SHOWN_WITHIN = 3.0  # seconds until the members show a lower count
 NO_CHANGE = "No instance count has to change."
 
 
@@ -52,45 +53,22 @@ def run(params: Options, session: Session) -> Data:
         plan = plan_given_counts(session, given)
     else:
         plan = plan_counts(session, rule, members, shrinks=bool(leaving) or params["has_shrunk"])
-    if params["most_instances"] and not unsafe_to_write(look):
-        return _make_room(params, session, plan)
     scaling = _Scaling(session, plan, AFTER_CHANGE)
     scaling.advice = f"{WAIT} {RUN_SITE}\n{params['command']} pragmatica.aether.site"
     if given:
         scaling.advice = "The playbook continues, and looks at the counts again at its end."
     with failing_with(scaling.result):
         if not leaving:
-            lowers_all = params["has_shrunk"] and session.dialect.FLOOR.counts_drift
-            scaling.lower_where_easy(plan.to_lower(above=0 if lowers_all else members), [])
+            scaling.request_lower(plan.to_lower(above=0 if params["has_shrunk"] else members))
             scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
             # A count that was only fitted to fewer members stays the autoscaler's.
-            scaling.hold(plan.ruled.counts if session.dialect.FLOOR.counts_drift else plan.counts)
+            scaling.hold(plan.ruled.counts)
             scaling.require_all()
         elif not unsafe_to_write(look):  # else the end of the change lowers them
-            scaling.lower_where_easy(plan.to_lower(), leaving)
+            scaling.request_lower(plan.to_lower(), reports=True)
     # The plan has refused these, unless the cluster was down then.
     impossible = [refusal.sentence for refusal in plan.ruled.refusals]
     return {**scaling.result(), "warnings": [*impossible, *scaling.warnings]}
-
-
-def _make_room(params: Options, session: Session, plan: CountPlan) -> Data:
-    """Lower the counts for all drains of a graceful removal."""
-    look = session.last
-    before = look.layout.targets
-    is_untouched = look.holds("complete") and look.layout.on_duty >= set(params["leaving"])
-    room = Room(params["most_instances"], plan.to_lower(), params["leaving"], is_untouched)
-    drained: set[str] = set()
-    after = {**before, **room.counts(before)}
-    if not session.check_mode:
-        drained = session.slices.make_room(room)
-        after = dict(session.last.layout.targets)
-    return common_result(
-        session,
-        session.last,
-        changed=after != before or bool(session.actions),
-        diff={"before": before, "after": after},
-        needs_new_plan=bool(drained),
-    )
 
 
 def apply_exactly(session: Session, rule: CountRule, policy: Policy, rolls_back: bool) -> Data:
@@ -103,22 +81,27 @@ def apply_exactly(session: Session, rule: CountRule, policy: Policy, rolls_back:
     scaling.remarks += plan.ruled.notes
     if any(count > room for count in plan.ruled.counts.values()):
         scaling.remarks.append(f"Only {room} members are on duty, which run one instance each.")
-    # What an interrupted run has not unloaded yet is noted as extra instances.
     targets = session.last.layout.targets
     lower_counts = {a: count for a, count in plan.ruled.counts.items() if count < targets[a]}
     higher_counts = {a: count for a, count in plan.to_raise(room).items() if a not in lower_counts}
     with failing_with(scaling.result):
-        scaling.planned({**lower_counts, **higher_counts})
-        if refusals := doubling_refusals(session, lower_counts, policy):
-            raise refused(refusals)
-        # In turns: a slice that stayed on every member would block the drains that others need.
-        scaling.lower_where_easy(lower_counts, [])
+        _plan_each(session, {**lower_counts, **higher_counts}, policy)
+        scaling.request_lower(lower_counts)
         for artifact, count in lower_counts.items():
             scaling.lower(artifact, count)
         scaling.raise_each(higher_counts)
         scaling.hold(plan.counts)
         scaling.require_all()
     return {**scaling.result(), "warnings": [*plan.ruled.warnings, *scaling.warnings]}
+
+
+def _plan_each(session: Session, counts: Mapping[str, int], policy: Policy) -> list[SlicePlan]:
+    """Plan each slice. Raises AetherError (``refused``)."""
+    plans = [plan_scaling(session, artifact, count, policy) for artifact, count in counts.items()]
+    refusals = dict.fromkeys(refusal for plan in plans for refusal in plan.refusals)
+    if refusals:
+        raise refused(list(refusals))
+    return plans
 
 
 class _Scaling:
@@ -136,56 +119,61 @@ class _Scaling:
         self._rolls_back = rolls_back
         self._before = {a: session.last.layout.targets[a] for a in plan.counts}
         self._requested: dict[str, int] = {}
-        self._rollouts: list[Rollout] = []
+        self._executors: list[Executor] = []
         self._failures: dict[str, AetherError] = {}
 
-    def planned(self, counts: Mapping[str, int]) -> list[SlicePlan]:
-        """Plan each slice. Raises AetherError (``refused``)."""
-        plans = [plan_scaling(self._session, a, count, self._policy) for a, count in counts.items()]
-        refusals = dict.fromkeys(refusal for plan in plans for refusal in plan.refusals)
-        if refusals:
-            raise refused(list(refusals))
-        return plans
-
-    def lower_where_easy(self, counts: Mapping[str, int], leaving: list[str]) -> None:
+    def request_lower(self, counts: Mapping[str, int], reports: bool = False) -> None:
+        """Send lower counts, and wait for no instance. ``reports``: print what was lowered."""
+        session = self._session
         self._requested.update(counts)
-        if counts and not self._session.check_mode:
-            is_stepwise = self._session.dialect.FLOOR.holds_counts
-            self._session.say(STEPWISE if is_stepwise else "Scaling down.")
-            self._session.slices.lower_where_easy(counts, leaving)
-            targets = self._session.last.layout.targets
-            lowered = {a: targets[a] for a in counts if 0 < targets.get(a, 0) < self._before[a]}
-            if leaving and lowered:  # else the result follows, which says it
-                self._session.say(f"Scaled down: {describe_changes(self._before, lowered)}.")
+        if not counts or session.check_mode:
+            return
+        session.say("Scaling down.")
+        _plan_each(session, counts, Policy())
+        for artifact, count in counts.items():
+            why = f"scale {artifact} to {count} instances"
+            write_through(session, session.dialect.scale(artifact, count), why, lambda: False)
+
+        def is_shown() -> Polled:
+            shown = session.observe().layout.targets
+            are_lower = all(shown.get(a, 0) <= count for a, count in counts.items())
+            return are_lower, "Waiting for the members to show the lower counts."
+
+        # The autoscaler may raise a count again at once, so the end of this wait is no error.
+        session.wait(is_shown, SHOWN_WITHIN, longest_pause=SOON)
+        targets = session.last.layout.targets
+        lowered = {a: targets[a] for a in counts if 0 < targets.get(a, 0) < self._before[a]}
+        if reports and lowered:
+            session.say(f"Scaled down: {describe_changes(self._before, lowered)}.")
 
     def lower(self, artifact: str, count: int) -> None:
-        """Raises AetherError if routes forbid it, which concerns the other slices, too."""
+        """Wait until a slice runs its lower count. Raises AetherError if routes are lost."""
         self._requested[artifact] = count
-        (plan,) = self.planned({artifact: count})
-        with ExitStack() as guards:
-            self._carry_out(plan, guards)
+        (plan,) = _plan_each(self._session, {artifact: count}, self._policy)
+        with checking_routes(self._session):
+            self._carry_out(plan)
 
     def raise_each(self, counts: Mapping[str, int]) -> None:
-        """One at a time, because many starts at once leave stale entries.
-
-        Judge the routes after the last slice: each start may make a drain unnecessary.
-        """
+        """Raise one count at a time, and check the routes after the last one."""
+        if not counts:
+            return
         self._requested.update(counts)
         deadline = time.monotonic() + self._policy.timeout
         # A rollback needs the verdict at once, and so the whole timeout.
         waits_later = len(counts) > 1 and not self._rolls_back
         patience = min(self._policy.timeout, NEXT_SLICE_AFTER) if waits_later else None
-        with ExitStack() as guards:
-            for plan in self.planned(counts):
+        plans = _plan_each(self._session, counts, self._policy)
+        with checking_routes(self._session):
+            for plan in plans:
                 policy = replace(plan.policy, timeout=patience or plan.policy.timeout)
-                self._carry_out(replace(plan, policy=policy), guards)
+                self._carry_out(replace(plan, policy=policy))
             for artifact in self._slow_slices(counts) if waits_later else ():
                 self._wait_for(artifact, max(deadline - time.monotonic(), NEXT_SLICE_AFTER))
 
     def hold(self, counts: Mapping[str, int]) -> None:
-        """Make the counts the minimums. Not after a failure, which could cost a new blueprint."""
+        """Keep the autoscaler from the counts. Not after a failure, which could cost a new blueprint."""
         if counts and not self._failures:
-            remarks, self.warnings = self._session.slices.hold_counts(counts)
+            remarks, self.warnings = hold_counts(self._session, counts)
             self.remarks += remarks
 
     def require_all(self) -> None:
@@ -194,18 +182,17 @@ class _Scaling:
             first = next(iter(self._failures.values()))
             raise AetherError(first.kind, self.result()["msg"], **first.data)
 
-    def _carry_out(self, plan: SlicePlan, guards: ExitStack) -> None:
-        rollout = self._session.slices.rollout(plan)
-        self._rollouts.append(rollout)
-        guards.enter_context(rollout.guarding_routes())
+    def _carry_out(self, plan: SlicePlan) -> None:
+        executor = Executor(self._session, plan)
+        self._executors.append(executor)
         try:
-            carry_out_or_roll_back(self._session, rollout, plan, always=self._rolls_back)
+            carry_out_or_roll_back(executor, always=self._rolls_back)
         except AetherError as error:
             self._note_failure(plan.artifact, error)
 
     def _note_failure(self, artifact: str, error: AetherError) -> None:
         """Note an error. A count that has only drifted does not fail a change of members."""
-        may_drift = self._session.dialect.FLOOR.counts_drift and self._policy is AFTER_CHANGE
+        may_drift = self._policy is AFTER_CHANGE
         if may_drift and error.kind == "overruled" and error.data.get("shown"):
             self._failures.pop(artifact, None)
             self.remarks.append(error.message)
@@ -219,7 +206,7 @@ class _Scaling:
     def _wait_for(self, artifact: str, seconds: float) -> None:
         policy = replace(self._policy, timeout=min(seconds, self._policy.timeout))
         try:
-            self._session.slices.scale(artifact, self._requested[artifact], policy)
+            scale_slice(self._session, artifact, self._requested[artifact], policy)
         except AetherError as error:
             self._note_failure(artifact, error)
         else:
@@ -248,12 +235,11 @@ class _Scaling:
         if reached:
             verb = "Would scale" if session.check_mode else "Scaled"
             verdict = f"{verb}: {describe_changes(self._before, reached)}."
-        of_rollouts = [remark for rollout in self._rollouts for remark in rollout.outcome.remarks]
-        remarks = list(dict.fromkeys([*self.remarks, *of_rollouts]))
+        of_slices = [remark for executor in self._executors for remark in executor.outcome.remarks]
+        remarks = list(dict.fromkeys([*self.remarks, *of_slices]))
         remarks += shortfalls.values()
         if self._slow_slices(shortfalls):  # any other error has its own advice
             remarks.append(self.advice)
-        is_stuck = self._rollouts and any(after[a] > count for a, count in self._requested.items())
         return common_result(
             session,
             session.last,
@@ -262,5 +248,4 @@ class _Scaling:
             verdict=verdict,
             remarks=remarks,
             diff={"before": self._before, "after": after},
-            restart=self._rollouts[-1].member_to_restart() if is_stuck else "",
         )

@@ -20,12 +20,13 @@ from ...cluster.applications.failures import BEGUN
 from ...cluster.applications.slice_plan import Policy
 from ...cluster.members.refusals import unsafe_to_write
 from ...cluster.report import short, some
-from ..generation import Rollout
+from ..routes import checking_routes
 from ..session import Session
 from ..via_leader import failing_with, refused
 from .check import Check
 from .count_plan import RULE_SPEC
 from .deployment import Deployment, plan_deployment
+from .executor import Executor
 from .jars import Jars
 from .migrate import migrate_databases
 from .predictions import ALLOW_SPEC
@@ -41,9 +42,9 @@ ARGUMENT_SPEC = {
     **required(src="path"),
     **options("path", jars=list),
     **options(check_path=str, min_healthy_time=10.0, healthy_deadline=60.0, revert_after=3.0),
-    **options(migration_timeout=600.0, auto_revert=True, stand_in=True, prune=False),
+    **options(migration_timeout=600.0, auto_revert=True, prune=False),
     **options(allow_downtime=False, allow_unplaceable=False, allow_starting=False),
-    **options(allow_closed_routes=False, has_clients=True),
+    **options(has_clients=True),
 }
 VARIABLES = {"allow": "aether_deploy_allow"}
 
@@ -56,14 +57,14 @@ def run(params: Options, session: Session) -> Data:
     if session.check_mode:
         session.progress = None  # its lines would announce writes that are only listed
         params = {**params, "check_path": None}
-    rollout = session.slices.rollout(deployment.plan)
+    executor = Executor(session, deployment.plan)
     with Check(session, deployment.applications, params) as check:
 
         def result(head: str = "") -> Data:
-            return deployment_result(session, deployment, rollout.outcome, check.as_data(), head)
+            return deployment_result(session, deployment, executor.outcome, check.as_data(), head)
 
-        with failing_with(result), rollout.guarding_routes():
-            verdict = Deployer(session, params, deployment, rollout, check).deploy()
+        with failing_with(result), checking_routes(session):
+            verdict = Deployer(session, params, deployment, executor, check).deploy()
         return result(f"{deployment.name} {verdict}.")
 
 
@@ -72,7 +73,7 @@ class Deployer:
     session: Session
     params: Options
     deployment: Deployment
-    rollout: Rollout
+    executor: Executor
     check: Check
 
     def deploy(self) -> str:
@@ -87,16 +88,14 @@ class Deployer:
         self.copy_jars()
         migrate_databases(session, deployment, current, self.params["migration_timeout"])
         if not deployment.plan.changes and former == current:
-            return self.confirm(record, former)
+            return self.confirm(record)
         self.check.begin_change(runs=former == current)
         record.begin(deployment.name, former)
-        if self.params["stand_in"]:
-            self.rollout.start_stand_in(former.blueprint, deployment.jars)
         try:
             self.apply()
             if session.check_mode:
                 return "would be deployed"
-            self.rollout.retire(former.blueprint)
+            self.executor.wait_until_unloaded()
             self.judge(former)
         except AetherError as error:
             if session.check_mode:
@@ -120,10 +119,9 @@ class Deployer:
         needed = jars.needed(entry.artifact for entry in self.deployment.blueprint.slices)
         jars.complete(needed.difference(copies))
 
-    def confirm(self, record: Record, former: Former) -> str:
+    def confirm(self, record: Record) -> str:
         """Wait for instances that are on their way, and end what an interrupted run has left."""
-        carry_out_or_roll_back(self.session, self.rollout, self.deployment.plan, always=False)
-        self.rollout.stop_stand_in(former.blueprint)
+        carry_out_or_roll_back(self.executor, always=False)
         if record.former:
             record.end("released", self.deployment.name)
         would_change = self.session.check_mode and self.deployment.changes_anything
@@ -132,19 +130,16 @@ class Deployer:
     def apply(self) -> None:
         """Replace the previous version, and wait until every member shows the new one as active."""
         session = self.session
-        for identity in self.deployment.leftovers:
-            session.slices.delete(identity, Policy())
         session.say("Applying the blueprint.")
         # A migration may have taken long.
         if refusals := unsafe_to_write(session.look(), self.params["allow_starting"]):
             raise refused(refusals)
-        plan = self.deployment.plan
-        carry_out_or_roll_back(session, self.rollout, plan, always=self.params["auto_revert"])
+        carry_out_or_roll_back(self.executor, always=self.params["auto_revert"])
 
     def judge(self, former: Former) -> None:
         """Ask the application. Raises AetherError (``bad_version``)."""
         session = self.session
-        self.check.judge_new_version(0.0 if former.blueprint else self.rollout.outcome.enough_for)
+        self.check.judge_new_version(0.0 if former.blueprint else self.executor.outcome.enough_for)
         # Good answers may have come from the previous version.
         documents = session.ask_witness(session.dialect.documents, [self.deployment.plan.id])
         if replaced := rolled_back(documents or ()):
@@ -162,8 +157,7 @@ class Deployer:
         if failure.data.get("rolled_back") and former.blueprint:
             failure.data["rolled_back"], how = self.check.wait_until_it_answers()
             failure.message += f" The previous version {how}."
-        if failure.data.get("rolled_back") is not False:  # else the stand-in serves
-            self.rollout.stop_stand_in(former.blueprint)
+        if failure.data.get("rolled_back") is not False:  # else the next run must go back
             record.end(f"{self.deployment.name} failed: {error.message}")
         return failure
 
@@ -183,11 +177,10 @@ class Deployer:
 
 
 def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
-    """What runs, the former version and all that a saved state names stay.
+    """Remove JARs, except those of what runs, of the previous version, and of saved states.
 
-    So does each version since the start of the oldest member: its autoscaler may want that again
-    (docs/product.md 6). An error is only said: the new version runs, and the next release tries
-    again.
+    Each version since the start of the oldest member stays, too: Aether may roll back to it. An
+    error is only printed, because the new version runs, and the next deployment tries again.
     """
     look = session.observe()
     try:

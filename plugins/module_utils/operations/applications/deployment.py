@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from ...api.application import why_no_path
@@ -19,22 +19,22 @@ from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.option_names import named
 from ...cluster.applications.blueprints import Blueprint, Document
-from ...cluster.applications.count_rule import unheld_subscribers
 from ...cluster.applications.migrations import Schema, earlier_baselines, pending, still_migrating
-from ...cluster.applications.needs import MemberSettings, Needs
-from ...cluster.applications.slice_plan import ALLOWABLE, Change, Policy, SlicePlan
+from ...cluster.applications.needs import Manifest, MemberSettings
+from ...cluster.applications.predictions import bound_callers, closed_routes, missing_sections
+from ...cluster.applications.slice_plan import ALLOWABLE, Policy, SlicePlan
 from ...cluster.report import short, some
 from ...host.jars.slice_jar import BlueprintJar
-from ..route_security import refused_overrides
 from ..session import Session
 from ..via_leader import ask, bad_input
 from .blueprint_limits import past_limits
 from .build import read_build
+from .configured import member_settings
 from .count_plan import rule_of, with_ruled_counts
 from .jar_plan import plan_jars
 from .jars import Jars, unlisted_members
 from .messages import refused
-from .planning import as_successor, first_look, plan_blueprint
+from .planning import as_successor, plan_blueprint
 from .predictions import predict, refusals_and_warnings
 from .released import read_documents
 from .safeguards import with_safeguards
@@ -48,7 +48,6 @@ class Deployment:
     name: str  # of the new version
     blueprint: Blueprint  # with the id of the version that runs
     running: Document | None  # the version that it replaces
-    leftovers: Sequence[str]  # other versions, to which the cluster gives no slices
     plan: SlicePlan
     jars: Jars  # reaches the hosts, and remembers what it has read
     copies: Mapping[str, Path]  # by artifact
@@ -78,27 +77,22 @@ def plan_deployment(params: Options, session: Session) -> Deployment:
 def _plan(params: Options, session: Session) -> Deployment:
     folders = _checked_folders(params)
     rule = rule_of(params)
-    build = read_build(Path(params["src"]), folders, lambda: session.dialect.FLOOR)
-    lack = "does not accept whole blueprints. Use scale_slices."
-    session.require(session.dialect.CAN_APPLY, lack)
-    look = first_look(session)
+    build = read_build(Path(params["src"]), folders)
+    look = session.look()
     documents = read_documents(session)
     running, blueprint = as_successor(session, build.blueprint, documents)
     blueprint, policy, of_counts = with_ruled_counts(
         session, rule, blueprint, _policy_of(params), keeps_scaled=True
     )
-    leftovers = session.slice_rules.leftovers(documents, blueprint)
-    plan = _plan_slices(session, blueprint, policy, documents, leftovers)
+    plan = plan_blueprint(session, blueprint, policy, documents)
     jars = Jars(session, look)
     jar_plan = plan_jars(jars, build)
     manifests = {manifest.artifact: manifest for manifest in jar_plan.manifests}
-    settings = _read_settings(session)
+    settings = member_settings(session)
     schemas = ask(session, session.dialect.schemas)
     files = build.jar.migrations if build.jar else {}
     sent = read_sent(session, files)
     migrations = pending(files, schemas, sent)
-    called = {a: d.id for d in plan.documents if d.id != plan.id for a in d.dependencies}
-    needs = Needs(build.blueprint.id, jar_plan.manifests, migrations, settings, called, plan.gone)
     predicted, differences = predict(plan, jars, manifests, params["has_clients"])
 
     # A finding refuses the deployment, unless it is a warning or the user allows it.
@@ -106,8 +100,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         *plan.refusals,
         *past_limits(session, plan),
         *jar_plan.findings,
-        *refused_overrides(session, build.blueprint),
-        *session.slice_rules.unmet_needs(needs, jars),
+        *_unmet_needs(session, plan, jar_plan.manifests, migrations, settings),
         *_unfinished_migrations(schemas, plan.id, migrations),
         *earlier_baselines(files if migrations else (), schemas, sent),
         *with_safeguards(predicted, plan, jars, params),
@@ -116,12 +109,9 @@ def _plan(params: Options, session: Session) -> Deployment:
         findings += jars.too_large(build.jar.path.name, build.jar.size)
     if jar_plan.copies or migrations or plan.changes:
         findings += unlisted_members(session)
-    refusals, allowed = refusals_and_warnings(findings, _allowed_predictions(params))
+    refusals, allowed = refusals_and_warnings(findings, params["allow"])
     if refusals:
         raise refused(refusals)
-    if session.dialect.FLOOR.holds_counts:
-        subscribers = [artifact for artifact, one in manifests.items() if one.subscriptions]
-        of_counts += unheld_subscribers(blueprint.slices, subscribers)
     warnings = (
         *build.remarks,
         *of_counts,
@@ -135,15 +125,14 @@ def _plan(params: Options, session: Session) -> Deployment:
         name=build.blueprint.id,
         blueprint=blueprint,
         running=running,
-        leftovers=leftovers,
-        plan=replace(plan, has_calls=any(manifest.calls for manifest in jar_plan.manifests)),
+        plan=plan,
         jars=jars,
         copies=jar_plan.copies,
         source=build.jar,
         migrations=migrations,
         applications=[at_port(session.endpoint_of(s.member), s.port) for s in settings],
         has_clients=params["has_clients"],
-        outage=_outage(session, plan, params),
+        outage=_outage(plan) if params["has_clients"] else [],
         warnings=warnings,
     )
 
@@ -171,30 +160,20 @@ def _policy_of(params: Options) -> Policy:
     )
 
 
-def _allowed_predictions(params: Options) -> set[str]:
-    about_routes = ("closed_route", "open_route") if params["allow_closed_routes"] else ()
-    return {*params["allow"], *about_routes}
-
-
-def _plan_slices(
+def _unmet_needs(
     session: Session,
-    blueprint: Blueprint,
-    policy: Policy,
-    documents: Sequence[Document],
-    leftovers: Sequence[str],
-) -> SlicePlan:
-    """Plan as if the leftovers were deleted already."""
-    remaining = [replace(d, slices={}) if d.id in leftovers else d for d in documents]
-    plan = plan_blueprint(session, blueprint, policy, remaining)
-    removals = [Change(identity, "removed, an earlier version") for identity in leftovers]
-    return replace(plan, differences=[*plan.differences, *removals])
-
-
-def _read_settings(session: Session) -> list[MemberSettings]:
-    settings, troubles = session.slice_rules.member_settings()
-    if troubles:
-        raise AetherError("no_member_answers", next(iter(troubles.values())).text)
-    return settings
+    plan: SlicePlan,
+    manifests: Sequence[Manifest],
+    migrated: Iterable[str],
+    members: Sequence[MemberSettings],
+) -> Iterator[Finding]:
+    """Find why slices would not run on these members, or not be reached."""
+    called = {a: d.id for d in plan.documents if d.id != plan.id for a in d.dependencies}
+    yield from bound_callers(manifests, called)
+    # A slice that runs has its sections, also those that only the environment gives.
+    starting = [one for one in manifests if not session.last.layout.active(one.artifact)]
+    yield from missing_sections(starting, migrated, members)
+    yield from closed_routes(manifests, members)
 
 
 def _unknown_ports(settings: Sequence[MemberSettings]) -> list[str]:
@@ -218,17 +197,13 @@ def _unfinished_migrations(
     return still_migrating({name: s for name, s in schemas.items() if is_in_the_way(name, s)})
 
 
-def _outage(session: Session, plan: SlicePlan, params: Options) -> list[str]:
-    """Announce that slices are replaced, if nothing serves in their place meanwhile."""
-    replaced = [artifact for artifact in plan.leaving if artifact in plan.running]
-    unserved = session.slice_rules.unserved(replaced, params["stand_in"])
-    if not (unserved and params["has_clients"]):
+def _outage(plan: SlicePlan) -> list[str]:
+    """Announce that running slices are replaced. Aether unloads them before it starts new ones."""
+    replaced = [short(artifact) for artifact in plan.leaving if artifact in plan.running]
+    if not replaced:
         return []
-    names = some([short(artifact) for artifact in unserved])
-    outage = f"There is an outage: requests to {names} fail until the new version has started."
-    if seconds := session.dialect.OUTAGE_SECONDS:
-        outage += f" For a small slice, about {seconds} s were measured."
     return [
-        outage,
+        f"There is an outage: requests to {some(replaced)} fail until the new version has started."
+        " For a small slice, about 1 s were measured.",
         "The playbook switchover deploys without one, on a second cluster.",
     ]

@@ -10,13 +10,13 @@ ends with an error may have been made (docs/product-rc4.md 7). So only the membe
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from ...api.client import Answer, Write
 from ...basics.errors import AetherError
 from ...basics.names import base
-from ...basics.waiting import SOON, Lasting, Polled, Waited
+from ...basics.waiting import SOON, Lasting, Polled
 from ...cluster.applications.blueprints import Blueprint, Slice
 from ...cluster.applications.slice_plan import (
     Outcome,
@@ -48,24 +48,19 @@ WHERE_JARS_GO = (
 class Executor:
     """Carries out one plan, and never rolls it back. In check mode it only lists the writes."""
 
-    WATCH = Watch
-
     def __init__(self, session: Session, plan: SlicePlan):
         self.session = session
         self.plan = plan
         self.expected = plan  # with the counts that the members must show for now
         self.outcome = Outcome(plan)
-        self.running = plan.running  # the counts right before the first write of the plan
         self._documents = plan.documents
         self._in_sync = set(session.last.reliable_ids)
         self._has_minimum = Lasting()
 
-    def run(self, before_sending: Callable[[], None] = lambda: None) -> Outcome:
-        """A plan without changes still waits for instances that are on their way."""
+    def run(self) -> Outcome:
+        """Send the plan, and wait. Without changes, wait for instances that are on their way."""
         is_on_its_way = not self.session.check_mode and lacking(self.session.last, self.plan)
         if self.plan.changes or is_on_its_way:
-            self._prepare()
-            before_sending()
             self._carry_out()
         return self.outcome
 
@@ -78,14 +73,12 @@ class Executor:
     def remark(self, *sentences: str) -> None:
         self.outcome = replace(self.outcome, remarks=(*self.outcome.remarks, *sentences))
 
-    def _prepare(self) -> None:
-        if self.plan.applies and not self.session.check_mode:
-            wait_until_removed(self.session, minimums(self.plan))
-
     def _carry_out(self) -> None:
         if self.session.check_mode:
             self._send()
             return
+        if self.plan.applies:
+            wait_until_removed(self.session, minimums(self.plan))
         try:
             self._send_and_wait()
         except AetherError as error:
@@ -94,13 +87,13 @@ class Executor:
             self.outcome = replace(self.outcome, enough_for=self._has_minimum.seconds)
 
     def _send_and_wait(self) -> None:
-        watch = self.WATCH(self.session, NewEvents.from_now(self.session), self._counts_before())
+        watch = Watch(self.session, NewEvents.from_now(self.session), self._counts_before())
         self._send()
         self.wait(watch)
 
     def _counts_before(self) -> Mapping[str, int]:
         """Return the counts that the members show until they have taken the change."""
-        return {} if self.plan.step == "replace" else self.running
+        return {} if self.plan.step == "replace" else self.plan.running
 
     # --- sending
 
@@ -139,7 +132,7 @@ class Executor:
 
         why = "; ".join(self.plan.changes)
         try:
-            answer = self._send_blueprint(blueprint, why, self._looking_again(is_shown))
+            answer = self._write(session.dialect.apply(blueprint.text), why, is_shown)
         except WriteFailed as error:
             if error.lacks_artifact:
                 error.message += WHERE_JARS_GO
@@ -147,12 +140,6 @@ class Executor:
         for sentence in session.dialect.not_bound(answer):
             session.say(sentence)
             self.remark(sentence)
-
-    def _send_blueprint(
-        self, blueprint: Blueprint, why: str, took_effect: Callable[[], bool]
-    ) -> Answer:
-        request = self.session.dialect.apply(blueprint.text)
-        return write_through(self.session, request, why, took_effect)
 
     def _delete(self, why: str) -> None:
         session = self.session
@@ -172,10 +159,10 @@ class Executor:
         return any(document.id == self.plan.id for document in self._documents)
 
     def _write(self, request: Write, why: str, is_shown: Callable[[], bool]) -> Answer:
-        return write_through(self.session, request, why, self._looking_again(is_shown))
+        def took_effect() -> bool:
+            return bool(self.session.observe().reliable) and is_shown()
 
-    def _looking_again(self, is_shown: Callable[[], bool]) -> Callable[[], bool]:
-        return lambda: bool(self.session.observe().reliable) and is_shown()
+        return write_through(self.session, request, why, took_effect)
 
     def _write_notes(self, blueprint: Blueprint | None) -> None:
         """Keep the file of the applied blueprint for saved states. None: it was deleted."""
@@ -204,7 +191,7 @@ class Executor:
         session.entries.unwanted = self.plan.gone
 
         def poll() -> Polled:
-            look = self._observe()
+            look = session.observe()
             for entry in watch.check(look, self.expected) if watch else ():
                 self.expect(entry)
             shortfall.update(look, goal or self.expected)
@@ -220,14 +207,30 @@ class Executor:
             waited = replace(longer, seconds=waited.seconds + longer.seconds)
         self.outcome = replace(self.outcome, waited=waited)
         if not (waited.met or watch and self.expected.is_enough(session.last)):
-            raise self._not_settled(goal or self.expected, waited, shortfall.lacks)
+            message = listed(f"Not done after {waited.seconds:.0f} s", shortfall.lacks)
+            raise AetherError("not_settled", message, left=shortfall.lacks, last=waited.last)
         missing = too_few(session.last, goal or self.expected) if shortfall.lacks else {}
         self.outcome = replace(self.outcome, missing=missing)
         if late := shortfall.late:
             self.remark(f"{late} is out of sync now, and does not show this change. Restart it.")
 
-    def _observe(self) -> Look:
-        return self.session.observe()
+    def wait_until_unloaded(self) -> None:
+        """Wait until no node has loaded a previous version. It may outlast its entry.
+
+        That is no fault of the new version, so it is only a remark if it stays.
+        """
+        gone = set(self.plan.gone)
+
+        def poll() -> Polled:
+            views = self.session.observe().answering
+            if not views:
+                return False, "No member tells whether the previous version is still loaded."
+            late = [view.id for view in views if gone.intersection(view.loaded or ())]
+            return not late, f"The previous version is still loaded on {', '.join(late)}."
+
+        waited = self.session.wait(poll, self.plan.policy.timeout, longest_pause=SOON)
+        if not waited.met:
+            self.remark(f"{waited.last} It may answer requests. Run rolling_restart.")
 
     def _gives_up_the_rest(self, look: Look, stable_for: float) -> bool:
         """Whether enough runs, and the other instances have had their time.
@@ -235,15 +238,6 @@ class Executor:
         The wait goes on for ``stable_for`` after that, which counts for their time.
         """
         return self._has_minimum.has_lasted(self.expected.is_enough(look), REST_WITHIN - stable_for)
-
-    def _not_settled(self, goal: SlicePlan, waited: Waited, lacks: list[str]) -> AetherError:
-        head = listed(f"Not done after {waited.seconds:.0f} s", lacks)
-        message = " ".join([head, *self._obstacles(goal)])
-        return AetherError("not_settled", message, left=lacks, last=waited.last)
-
-    def _obstacles(self, goal: SlicePlan) -> Iterator[str]:
-        """Say what is known to keep the cluster from the goal."""
-        yield from ()
 
 
 class _Shortfall:

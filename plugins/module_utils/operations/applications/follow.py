@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Notices that a change of slices cannot come about.
+"""Follows a change of slices that was sent, and notices if it cannot come about.
 
-A slice does not start, the cluster rejects the change, or something else changes the slice
-(docs/product-rc4.md 9).
+A slice does not start, the cluster rejects the change, or something else changes the slice. A
+running slice also keeps its count, whatever its new blueprint says (docs/product-rc4.md 9).
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from ...cluster.applications.slice_plan import SlicePlan, minimums, shows
 from ...cluster.look import Look
 from ...cluster.report import short, some
 from ..session import Session
+from ..via_leader import write_through
 from .messages import continued, listed
 from .new_events import NewEvents
 
@@ -41,6 +42,7 @@ class Watch:
         self._events = events
         self._before = dict(before)
         self._taken: set[str] = set()  # slices that had the wanted count once
+        self._scaled: set[str] = set()  # slices that were scaled to the count of their blueprint
         self._failing = Lasting()
         self._rejected = Lasting()
         self._overruled: dict[str, Lasting] = defaultdict(Lasting)
@@ -58,7 +60,23 @@ class Watch:
             return []  # the counts change while the product removes the blueprint
         if is_removed(look, plan):
             self._check_removal(plan)
+        if plan.applies:
+            for artifact in sorted(minimums(plan).keys() - self._taken - self._scaled):
+                self._set_count(look, plan.slices[artifact])
         return self._check_counts(look, plan, events)
+
+    def _set_count(self, look: Look, entry: Slice) -> None:
+        """Scale a slice to the count of its blueprint.
+
+        Not before it shows the new version and minimum, which scaling could overwrite.
+        """
+        view = look.witness
+        count = view.targets.get(entry.artifact, entry.instances)
+        if count != entry.instances and view.minimums.get(entry.artifact) == entry.minimum:
+            request = self.session.dialect.scale(entry.artifact, entry.instances)
+            write_through(self.session, request, "the number of the blueprint", lambda: False)
+            self._scaled.add(entry.artifact)
+            self._before[entry.artifact] = count
 
     def _has_failures(self, look: Look, plan: SlicePlan, events: list[Event]) -> bool:
         """Raises when the product has drawn its conclusions from them."""
@@ -85,8 +103,7 @@ class Watch:
         # Without a leader, nothing is taken.
         starting = sorted(minimums(plan).keys() - not_started(events).keys()) if look.leader else []
         self.untaken = [a for a in starting if not any(shows(v, a, plan) for v in look.reliable)]
-        counted = plan.slices if look.witness.has_lifecycle else {}  # else no count is shown
-        overruled = [entry for a in counted if (entry := self._check_count(look, plan, a))]
+        overruled = [entry for a in plan.slices if (entry := self._check_count(look, plan, a))]
         if self._rejected.has_lasted(self.untaken, NOT_TAKEN_AFTER):
             names = ", ".join(self.untaken)
             message = f"The cluster answered 'applied', but rejected the change of {names}."
@@ -136,8 +153,8 @@ def is_removed(look: Look, plan: SlicePlan) -> bool:
 def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
     """Let the removal of these slices end, if the cluster does not want them.
 
-    A slice that is applied meanwhile fails (docs/product.md 6). An old entry may stay for good, so
-    the end of this wait is no error.
+    A slice that is applied meanwhile may fail. An old entry may stay for minutes, so the end of
+    this wait is no error.
     """
     names = set(artifacts)
     unwanted = session.entries.unwanted

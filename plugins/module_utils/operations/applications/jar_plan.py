@@ -13,6 +13,7 @@ from pathlib import Path
 from ...basics.findings import Finding, about
 from ...basics.option_names import named
 from ...cluster.applications.needs import Manifest
+from ...cluster.applications.predictions import library_conflicts
 from ...cluster.members.refusals import ASK_STATUS
 from ...host.jars.archive import UnfitJar, verify
 from ...host.jars.search import JarSearch
@@ -88,7 +89,7 @@ def _plan_copy(
 ) -> JarPlan:
     in_use = jars.read(artifact) if is_running else b""
     if not in_use:  # it may run, and be lost
-        findings = jars.refusals(artifact, path.stat().st_size)
+        findings = jars.too_large(artifact, path.stat().st_size)
         findings += jars.not_taken(artifact, sha1_of(path), checksums)
         return JarPlan({artifact: path}, findings=findings)
     if is_same_code(path, in_use):
@@ -116,8 +117,7 @@ def _plan_libraries(
             advice = f"Slices need this library: add ~/.m2/repository to {named('aether_jars')}."
             yield _missing(jars, artifact, search, advice)
     if starting:
-        rules = jars.session.slice_rules
-        yield JarPlan(findings=rules.newer_libraries(starting, jars.libraries(running)))
+        yield JarPlan(findings=list(library_conflicts(starting, jars.libraries(running))))
 
 
 def _plan_library(jars: Jars, artifact: str, paths: Sequence[Path]) -> JarPlan:
@@ -126,7 +126,7 @@ def _plan_library(jars: Jars, artifact: str, paths: Sequence[Path]) -> JarPlan:
     for path in paths:
         try:
             verify(path)
-            return JarPlan({artifact: path}, findings=jars.refusals(artifact, path.stat().st_size))
+            return JarPlan({artifact: path}, findings=jars.too_large(artifact, path.stat().st_size))
         except UnfitJar as error:
             findings.append(Finding("damaged_jar", f"{error} Replace that library."))
     return JarPlan(findings=findings)

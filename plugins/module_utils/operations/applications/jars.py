@@ -4,8 +4,8 @@
 
 """The JARs of slices, where the members look for them (docs/product-rc4.md 10).
 
-That is on the disks of their hosts. A cluster that an earlier release has formed asks its own
-repository first, so it gets them there, too, until its members have restarted.
+That is on the disks of their hosts. The cluster's own repository gets them, too, if the members ask
+it first, or if the task does not reach the hosts.
 """
 
 from __future__ import annotations
@@ -25,7 +25,6 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-from ...api.client import EndpointTrouble
 from ...basics.checksums import checksum_of
 from ...basics.errors import AetherError
 from ...basics.files import sync
@@ -43,6 +42,7 @@ from ...host.jars.slice_jar import read_dependencies, read_slice
 from ..disks import Disks
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through
+from .configured import repositories
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
 LARGEST_DOWNLOAD = 64 * 2**20  # a node takes no larger request
@@ -73,7 +73,7 @@ class Jars:
     def places(self) -> list[str]:
         """Where the members look, in this order. Empty if that is unknown."""
         answering = [view.id for view in self._look.reliable or self._look.answering]
-        return self.session.slice_rules.repositories(answering)
+        return repositories(self.session, answering)
 
     @property
     def asks_cluster(self) -> bool:
@@ -101,10 +101,6 @@ class Jars:
     def libraries(self, slices: Iterable[str]) -> set[Library]:
         """Those that these slices use, and the slices that they call."""
         return {one for name in self._with_called(slices) for one in self._uses[name][1]}
-
-    def call_others(self, slices: Iterable[str]) -> bool:
-        """Whether one of these slices calls another slice."""
-        return any(self._uses[name][0] for name in self._with_called(slices))
 
     def _with_called(self, slices: Iterable[str]) -> set[str]:
         found, new = set[str](), set(slices)
@@ -328,19 +324,6 @@ class Jars:
         needed = self.needed(slices).union(also)
         self._ask(self.folders, "clean_jars", needed=sorted(needed), seconds=seconds)
 
-    def refusals(self, artifact: str, size: int) -> list[Finding]:
-        """Why a JAR cannot get to where the members look for it."""
-        found = list[Finding]()
-        if self.session.disks is None and self.session.dialect.needs_disks(self.places):
-            text = (
-                "This task does not reach the disks of the hosts, where the members look for JARs:"
-                " it runs on another host (aether_via, delegate_to, async), or its endpoints are"
-                " not in the inventory. Run it on a controller that reaches the hosts. Or set"
-                " aether_repositories: [builtin, local], and run rolling_restart."
-            )
-            found.append(Finding("jar_disk", text))
-        return found + self.too_large(artifact, size)
-
     def too_large(self, artifact: str, size: int) -> list[Finding]:
         """Refuse a JAR that the cluster's own repository needs, but would lose."""
         if not self.is_uploaded or size < LARGEST_UPLOAD:
@@ -357,9 +340,11 @@ class Jars:
         """Why the cluster's own repository would refuse a JAR. ``known``: its ``checksums``."""
         if CLUSTER not in known:
             return []
-        overwrites = known[CLUSTER] not in ("", sha1)
-        why = self.session.dialect.upload_obstacle(_plain(artifact), overwrites)
-        if not why:
+        if _plain(artifact).endswith("-SNAPSHOT"):
+            why = "takes no SNAPSHOT"
+        elif known[CLUSTER] not in ("", sha1):
+            why = "has other content under this version, and cannot overwrite it"
+        else:
             return []
         text = f"cannot be uploaded: the cluster's own repository {why}. Give it another version."
         return [about(artifact, "other_content", text)]
@@ -389,10 +374,7 @@ class Jars:
         return {(told.get(member) or {}).get("sha1", "") for member in members}
 
     def _upload(self, artifact: str, data: bytes) -> None:
-        """After a failed upload, a member only pretends to store the same JAR (docs/product.md 6).
-
-        So another one is tried unless all members show it.
-        """
+        """Upload a JAR. Another member is tried unless all members show it."""
 
         def poll() -> Polled:
             return self._uploaded(artifact) == {sha1_of(data)}, "not every member shows it"
@@ -414,7 +396,7 @@ class Jars:
 
 
 def provide_jars(session: Session, plan: SlicePlan) -> SlicePlan:
-    """Copy what new slices need to hosts that lack it. Returns the plan with what the JARs tell.
+    """Copy what new slices need to hosts that lack it. Returns the plan with its remarks.
 
     Raises AetherError (``refused``) for a JAR that is nowhere.
     """
@@ -429,7 +411,7 @@ def provide_jars(session: Session, plan: SlicePlan) -> SlicePlan:
             f"The JAR of {', '.join(nowhere)} is neither on the hosts nor in the cluster's"
             " repository. The nodes may find it elsewhere."
         )
-    return replace(plan, has_calls=jars.call_others(new), remarks=tuple(remarks))
+    return replace(plan, remarks=tuple(remarks))
 
 
 def unlisted_members(session: Session) -> list[Finding]:
@@ -458,24 +440,6 @@ def _sha1_on_disk(file: Path) -> str:
     file.chmod(0o600)
     sync(file)
     return sha1_of(file)
-
-
-def upload_again(session: Session, node: str) -> None:
-    """After the start of a node, if the members ask the cluster's own repository first.
-
-    It has lost its part of that, and would wait for it for minutes, although the JAR is on its disk
-    (docs/product.md 6). An error is only said: the node then takes longer.
-    """
-    if not session.dialect.CAN_STORE:
-        return
-    try:
-        jars = Jars(session, session.last)
-        if jars.asks_cluster:
-            for artifact in sorted(jars.needed()):
-                if jars.on_disk(artifact)[1] < LARGEST_UPLOAD:
-                    upload_through(session, node, artifact, jars.read(artifact))
-    except (AetherError, EndpointTrouble) as error:
-        session.say("%s has not got every JAR back in its memory: %s" % (node, error))
 
 
 def upload_through(session: Session, node: str, artifact: str, jar: Jar) -> None:

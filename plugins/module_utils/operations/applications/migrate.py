@@ -24,13 +24,14 @@ from .deployment import Deployment
 from .released import Former, renamed
 from .rollback import restore, scaling_steps
 from .sent_migrations import note_sent
+from .slices import delete_blueprint
 
 # Seconds for which a migration must be failed: the product tries some again.
 FAILED_FOR = 3.0
 # What the leader logs, on several lines. No answer of the API has it.
 FAILURE = "Schema migration failed"
 REASON = r"'%s': (?:.*?Cause: )?(.+?)(?: \(attempt | — retrying |$)"
-SHORT_REASON = r"\ASchema migration failed for %s: (.+)"  # the last line of 1.0.0-rc4
+SHORT_REASON = r"\ASchema migration failed for %s: (.+)"  # the last line
 UNKNOWN = Schema(0, "", "PENDING")
 
 
@@ -43,7 +44,7 @@ def migrate_databases(
     """
     if not (deployment.source and deployment.migrations):
         return
-    running = session.slices.pin_counts(current.blueprint or deployment.blueprint, current.scaled)
+    running = current.blueprint or deployment.blueprint
     try:
         _start(session, deployment, deployment.source, running.text)
         note_sent(session, deployment.source.migrations)
@@ -51,7 +52,7 @@ def migrate_databases(
             wait_for(session, sorted(deployment.source.migrations), timeout)
     except AetherError:
         if current.blueprint is None:
-            session.slices.delete(running.id, Policy())
+            delete_blueprint(session, running.id, Policy())
         raise
     finally:
         # The file has its own numbers of instances.

@@ -14,7 +14,7 @@ from ..session import Session
 
 @dataclass(frozen=True)
 class NewEvents:
-    """There are none for an API without events."""
+    """``since``: the time of the last event that is not new."""
 
     session: Session
     since: str = ""

@@ -9,14 +9,14 @@ A plan has all reasons against it, and none without a difference.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...cluster.applications.blueprint_text import undecided_minimums
-from ...cluster.applications.blueprints import Blueprint, Document, Slice
+from ...cluster.applications.blueprints import Blueprint, Document, few_instances
 from ...cluster.applications.failures import removed_by_product
 from ...cluster.applications.slice_plan import (
     Change,
@@ -27,21 +27,12 @@ from ...cluster.applications.slice_plan import (
     plan_delete,
     plan_scale,
 )
-from ...cluster.applications.succession import running_version, with_id
-from ...cluster.look import Layout, Look
+from ...cluster.applications.succession import running_version, slice_owners, with_id
+from ...cluster.look import Layout
 from ...cluster.members.refusals import unsafe_to_write
-from ...cluster.report import short, some
 from ..session import Session
-from ..step_log import StepLog
 from ..via_leader import ask, key_refusals, nobody_answers
-from .released import Record, noted_file, read_documents, read_held_slices
-
-
-def first_look(session: Session) -> Look:
-    """Ask the members. A dry run sees them as the earlier tasks of its run would have left them."""
-    if session.check_mode:
-        session.returning = StepLog(session.folder).dry_returns()
-    return session.look()
+from .released import Record, noted_file, read_documents, read_downgraded
 
 
 def layout_of(session: Session) -> Layout:
@@ -52,37 +43,19 @@ def layout_of(session: Session) -> Layout:
 
 
 def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy) -> SlicePlan:
+    """Plan to give one slice this count."""
     seen = layout_of(session)
-    own_minimum = 0
-    if instances < seen.minimums.get(artifact, 0):
-        own_minimum = session.slice_rules.own_minimum(artifact) or instances
-        if session.dialect.FLOOR.holds_counts and artifact in read_held_slices(session):
-            own_minimum = max(own_minimum, instances)
-    away = members_away(session.last)
-    plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum, away)
-    too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
+    plan = plan_scale(seen, artifact, instances, policy.allowed, members_away(session.last))
+    too_few = few_instances(artifact, instances) if plan.changes else []
     refusals = (*too_few, *plan.refusals)
     return _if_writable(session, replace(plan, policy=policy, refusals=refusals))
-
-
-def doubling_refusals(session: Session, counts: Mapping[str, int], policy: Policy) -> list[Finding]:
-    """Refuse counts on whose way a slice with one instance would get a second one."""
-    doubled = session.slices.doubled_by(counts) if policy.keeps_single else ()
-    if not doubled:
-        return []
-    sentence = (
-        f"This change could cost the routes of {some(sorted(map(short, doubled)))}. A second"
-        " instance for a while would prevent that, but a slice with one instance may have to run"
-        " only once."
-    )
-    return [Finding("only_instance", sentence, option="aether_deploy_allow=only_instance")]
 
 
 def as_successor(
     session: Session, blueprint: Blueprint, documents: Sequence[Document]
 ) -> tuple[Document | None, Blueprint]:
     """Find the version that has the slices, and give its id to the new blueprint."""
-    slices = {*layout_of(session).targets, *session.generation.members.downgraded(session)}
+    slices = {*layout_of(session).targets, *read_downgraded(session)}
     running = running_version(blueprint, documents, slices)
     try:
         return running, with_id(blueprint, running.id if running else blueprint.id)
@@ -95,13 +68,9 @@ def plan_blueprint(
 ) -> SlicePlan:
     """``documents``: the blueprints in the cluster."""
     plan = compare_blueprint(session, blueprint, policy, documents)
-    if plan.wanted and not plan.changes:
+    if plan.wanted and not plan.changes and _has_other_settings(session, plan, blueprint):
         differences = [Change(plan.id, "other settings than slices")]
-        again = replace(plan, step="apply", differences=differences)
-        if _has_other_settings(session, plan, blueprint) or _can_store_missing_file(
-            session, again, blueprint
-        ):
-            plan = again
+        plan = replace(plan, step="apply", differences=differences)
     plan = _if_writable(session, plan)
     return _validated(session, plan, blueprint) if plan.applies else plan
 
@@ -111,7 +80,7 @@ def compare_blueprint(
 ) -> SlicePlan:
     """Plan by the slices alone, without a request."""
     seen = layout_of(session)
-    owners = session.slice_rules.owners(documents, blueprint.id, seen.targets)
+    owners = slice_owners(documents, blueprint.id, seen.targets)
     plan = plan_apply(seen, owners, blueprint, policy.allowed, members_away(session.last))
     return replace(plan, policy=policy, documents=tuple(documents))
 
@@ -156,15 +125,9 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
     return kept.text != blueprint.text and (kept.more or blueprint.more)
 
 
-def _can_store_missing_file(session: Session, plan: SlicePlan, blueprint: Blueprint) -> bool:
-    """Without the file, status cannot tell that a minimum below the count is the user's.
-
-    All slices run as wanted, so this alone is no reason to refuse.
-    """
-    unheld = {entry.artifact for entry in blueprint.slices if entry.minimum < entry.instances}
-    if plan.current is None or not unheld & plan.policy.ruled:
-        return False
-    return not noted_file(session, plan.current) and not _if_writable(session, plan).refusals
+def role_for(plan: SlicePlan) -> str:
+    """Name the role that an API key needs for this change, and for its rollback."""
+    return "OPERATOR" if plan.step == "scale" else "ADMIN"
 
 
 def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:
@@ -172,22 +135,21 @@ def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:
     if not plan.changes:
         return plan
     unsafe = unsafe_to_write(session.last, "starting" in plan.policy.allowed)
-    unauthorized = key_refusals(session.slice_rules.role_for(plan), session)
+    unauthorized = key_refusals(role_for(plan), session)
     return replace(plan, refusals=(*plan.refusals, *unsafe, *unauthorized))
 
 
 def _validated(session: Session, plan: SlicePlan, blueprint: Blueprint) -> SlicePlan:
     errors, warnings = validate(session, blueprint)
-    too_few = _below_floor(session, blueprint.slices) if errors else []
+    too_few = _wrong_counts(blueprint) if errors else []
     refusals = (*plan.refusals, *(too_few or errors))
     return replace(plan, refusals=refusals, remarks=(*plan.remarks, *warnings))
 
 
-def _below_floor(session: Session, slices: Sequence[Slice]) -> list[Finding]:
-    """Find counts that this Aether version does not take, by its sources."""
-    floor = session.dialect.FLOOR
+def _wrong_counts(blueprint: Blueprint) -> list[Finding]:
+    """Find counts that Aether does not take, to explain its refusal."""
     return [
         finding
-        for entry in slices
-        for finding in floor.findings(entry.artifact, entry.instances, entry.minimum)
+        for entry in blueprint.slices
+        for finding in few_instances(entry.artifact, entry.instances, entry.minimum)
     ]

@@ -4,7 +4,7 @@
 
 """What the JARs predict about a blueprint that a user applies, and how the user overrides that.
 
-Rollbacks, repairs and restores bring back what has run, and are not checked.
+Rollbacks and restores bring back what has run, and are not checked.
 """
 
 from __future__ import annotations
@@ -18,25 +18,29 @@ from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
 from ...basics.names import base
 from ...cluster.applications.needs import Manifest
-from ...cluster.applications.new_version import NewVersion, topics_of
-from ...cluster.applications.open_routes import CONSENT, opened_by_slices
-from ...cluster.applications.shared_routes import taken_routes
+from ...cluster.applications.new_version import NewVersion, lost_messages, topics_of
+from ...cluster.applications.predictions import conflicts, unloadable
 from ...cluster.applications.slice_plan import SlicePlan
 from ...host.jars.slice_jar import UnfitJar, read_slice
-from ..heap import heap_warnings
-from ..route_security import public_members
 from ..routes import read_routes
 from .jars import Jars
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
 PREDICTIONS = (
-    *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
-    *("no_factory", "no_jar", "no_routes", "no_section", "no_subscriber"),
-    *("lost_messages", "no_check_path", "only_instance", "small_heap"),
-    *("scheduled_task", "values", "baseline"),
+    "baseline",
+    "bound",
+    "closed_route",
+    "few_instances",
+    "lost_messages",
+    "migrating",
+    "newer_library",
+    "no_check_path",
+    "no_jar",
+    "no_routes",
+    "no_section",
+    "no_subscriber",
 )
-ALLOW_CHOICES = sorted([*PREDICTIONS, "open_route"])  # that one only without a role
-ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": ALLOW_CHOICES}
+ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)}
 
 
 def refusals_and_warnings(
@@ -47,30 +51,26 @@ def refusals_and_warnings(
     That has the codes of all predictions, because a variable has only one value in a command.
     """
     findings = list(findings)
-    predicted = [f for f in findings if _can_be_allowed(f) and f.level != WARNING]
-    codes = sorted({f.code for f in predicted if f.option in (None, CONSENT)})
+    predicted = [f for f in findings if f.code in PREDICTIONS and f.level != WARNING]
+    codes = sorted({f.code for f in predicted if f.option is None})
     override = f"aether_deploy_allow={','.join(codes)}"
     refusals = []
     warnings = []
     for finding in findings:
-        is_allowed = finding.code in allowed and _can_be_allowed(finding)
+        is_allowed = finding.code in allowed and finding.code in PREDICTIONS
         if is_allowed or finding.level == WARNING:
             warnings.append(finding)
-        elif _can_be_allowed(finding) and finding.option in (None, CONSENT):
+        elif finding.code in PREDICTIONS and finding.option is None:
             refusals.append(replace(finding, option=override))
         else:
             refusals.append(finding)
     return refusals, [with_code(cause.sentence, cause.code) for cause in by_cause(warnings)]
 
 
-def _can_be_allowed(finding: Finding) -> bool:
-    return finding.code in PREDICTIONS or finding.option == CONSENT
-
-
-def on_the_source(unloadable: Iterable[Finding]) -> list[Finding]:
+def on_the_source(findings: Iterable[Finding]) -> list[Finding]:
     """Say what to do about running slices that the next cluster could not load."""
     remedy = "Run undeploy for its application first, and deploy the new build afterwards."
-    return [replace(finding, remedy=remedy) for finding in unloadable]
+    return [replace(finding, remedy=remedy) for finding in findings]
 
 
 def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
@@ -85,16 +85,6 @@ def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
         asked |= wanted
         wanted = {called for manifest in manifests.values() for called in manifest.calls} - asked
     return manifests
-
-
-def _opened_routes(plan: SlicePlan, jars: Jars, new: Mapping[str, Manifest]) -> list[Finding]:
-    """Refuse protected routes that everybody could use, also those of slices that are called."""
-    seen = jars.session.last.layout
-    wanted = {artifact for artifact, count in plan.wanted.items() if count}
-    wanted.update(*(manifest.calls for manifest in new.values()))
-    unread = [artifact for artifact in wanted - new.keys() if not seen.active(artifact)]
-    routes = [route for manifest in new.values() for route in manifest.routes]
-    return opened_by_slices(routes, public_members(jars.session), unread)
 
 
 def _with_similar_routes(plan: SlicePlan, jars: Jars, new: Iterable[Manifest]) -> list[Manifest]:
@@ -115,26 +105,17 @@ def predict(
 
     ``new``: the manifests of its slices.
     """
-    rules = jars.session.slice_rules
     seen = jars.session.last.layout
     previous = list(plan.running)
     manifests = {**read_manifests(jars, set(previous) - new.keys()), **new}
     version = NewVersion(previous, set(plan.wanted) - set(plan.gone), manifests)
     active = [manifest for artifact, manifest in manifests.items() if seen.active(artifact)]
-    findings = [*version.lost_routes(), *rules.unfit_slices(new.values(), active)]
-    findings += heap_warnings(jars.session, new.values(), plan.counts, plan.gone)
-    findings += _opened_routes(plan, jars, new)
-    remarks = list(version.differences())
-    if rules.can_share_routes() and any(manifest.routes for manifest in new.values()):
-        served = read_routes(jars.session).routes
-        staying = {artifact: served[artifact] for artifact in served.keys() - set(plan.gone)}
-        remarks += taken_routes(new.values(), staying, plan.documents)
-    if not rules.can_share_routes():
-        others = _with_similar_routes(plan, jars, new.values())
-        findings += jars.session.dialect.conflicts(sorted(version.new), manifests, others)
+    findings = [*version.lost_routes(), *unloadable(new.values())]
+    others = _with_similar_routes(plan, jars, new.values())
+    findings += conflicts(sorted(version.new), manifests, others)
     if has_clients:
         names = set(map(base, version.new))
         replaced = [m for m in active if m.artifact in plan.leaving]
-        lost = rules.lost_messages(topics_of(m for m in replaced if base(m.artifact) in names))
+        lost = lost_messages(topics_of(m for m in replaced if base(m.artifact) in names))
         findings += [Finding("lost_messages", sentence, level=WARNING) for sentence in lost]
-    return findings, remarks
+    return findings, list(version.differences())

@@ -20,8 +20,15 @@ from dataclasses import dataclass, field
 from ...api.redaction import to_show, without_queries
 from ...basics.errors import Data
 from ...basics.names import base
-from ...cluster.applications.blueprints import Blueprint, Document, Slice, from_toml, made_of
-from ...cluster.applications.placement import Numbers, wanted_numbers
+from ...cluster.applications.blueprints import (
+    LOWEST_MINIMUM,
+    Blueprint,
+    Document,
+    Slice,
+    from_toml,
+    made_of,
+)
+from ...cluster.applications.placement import wanted_numbers
 from ...saving.blueprint_files import (
     after_rollbacks,
     as_note,
@@ -44,10 +51,7 @@ def renamed(artifact: str, suffix: str) -> str:
 
 
 def read_documents(session: Session) -> list[Document]:
-    """The blueprints of the cluster. Only they show which slice belongs to which of them.
-
-    Some APIs show none.
-    """
+    """The blueprints of the cluster. Only they show which slice belongs to which of them."""
     return ask(session, session.dialect.documents, session.last.witness.blueprints)
 
 
@@ -80,23 +84,17 @@ class Former:
         return {a: count for a, count in self.counts.items() if in_file.get(a, count) != count}
 
 
-def former_blueprint(
-    session: Session, document: Document | None, numbers: Numbers | None = None
-) -> Former:
-    """``document``: the blueprint in the cluster, before it is changed.
-
-    ``numbers``: of instances; by default those of the last look.
-    """
+def former_blueprint(session: Session, document: Document | None) -> Former:
+    """Describe a blueprint of the cluster with the counts of the last look, before it changes."""
     if document is None or not document.slices:
         return Former()
-    known = numbers or wanted_numbers(session.last)
+    known = wanted_numbers(session.last)
     noted = noted_file(session, document)
     kept = noted if noted and noted.counts == document.slices else None
     own = {a: known.get(a, [n, 0]) for a, n in sorted(document.slices.items())}
     if kept is None or not kept.more:
-        lowest = session.dialect.FLOOR.minimum
         in_file = {s.artifact: s.minimum for s in kept.slices} if kept else {}
-        minimums = {a: least or in_file.get(a, lowest) for a, (_n, least) in own.items()}
+        minimums = {a: least or in_file.get(a, LOWEST_MINIMUM) for a, (_n, least) in own.items()}
         defaults = {s.artifact: s.default_minimum for s in noted.slices} if noted else {}
         written = {s.artifact: s.own_instances for s in noted.slices} if noted else {}
         slices = [

@@ -14,7 +14,6 @@ from ...basics.option_names import named
 from ...cluster.applications.blueprints import Slice
 from ...cluster.applications.slice_plan import Outcome, SlicePlan, as_shown
 from ...cluster.report import short
-from ..generation import Rollout
 from ..session import Session, common_result
 from .deployment import Deployment
 from .messages import change_lines, continued
@@ -22,13 +21,12 @@ from .messages import change_lines, continued
 
 def blueprint_result(
     session: Session,
-    rollout: Rollout,
+    outcome: Outcome,
     remarks: Sequence[str],
     head: str,
     rolled_back: bool | None = None,
 ) -> Data:
     """``head``: the first sentence. A failure has none."""
-    outcome = rollout.outcome
     plan = outcome.plan
     message = reduce(continued, remarks, head).strip()
     result = _result(session, outcome, remarks, message, is_predicted=bool(head))
@@ -38,7 +36,6 @@ def blueprint_result(
     state = "present" if after["slices"] else "absent"
     hosts = session.last.layout.hosts
     true_after = max(0.0, round(outcome.waited.seconds - plan.policy.stable_for, 2))
-    only_grows = plan.counts.get(plan.artifact, 0) > plan.running.get(plan.artifact, 0)
     return {
         **result,
         "blueprint": {**after, "changes": plan.changes, "state": state},
@@ -48,7 +45,6 @@ def blueprint_result(
         },
         "true_after": true_after if plan.changes and outcome.waited.met else None,
         "rolled_back": rolled_back,
-        "restart": "" if only_grows else rollout.member_to_restart(),
     }
 
 

@@ -10,33 +10,33 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from ...basics.errors import AetherError
-from ...cluster.applications.slice_plan import ALLOWABLE, STAY, Outcome, Policy, SlicePlan
-from ..generation import Rollout
+from ...cluster.applications.slice_plan import ALLOWABLE, STAY, Policy, SlicePlan
 from ..session import Session
+from .executor import Executor
 from .messages import continued
 from .released import Former, former_blueprint
+from .slices import apply_blueprint, delete_blueprint, scale_slice
 
 RESTORED_WITHIN = 45.0  # seconds; the product looks every 30 s for instances that are missing
 MOST_TRIES = 3
-LEFT_SO = ("overruled", "no_cli")  # kinds of errors after which nothing is rolled back
 
-Step = Callable[[Policy], Outcome]
+Step = Callable[[Policy], None]
 
 
-def carry_out_or_roll_back(
-    session: Session, rollout: Rollout, plan: SlicePlan, always: bool
-) -> None:
+def carry_out_or_roll_back(executor: Executor, always: bool) -> None:
     """Roll a failure back if it was rejected, costs running slices, or ``always``.
 
-    Raises AetherError.
+    A count that something else has set stays. Raises AetherError.
     """
+    session = executor.session
+    plan = executor.plan
     steps = _steps_before(session, plan) if plan.changes else []
-    failure = rollout.carry_out().failure
+    failure = executor.run().failure
     if failure is None:
         return
     costs_slices = plan.applies and failure.kind == "failed" and plan.running
     is_needed = costs_slices or plan.step == "replace" or failure.kind == "rejected"
-    if steps and failure.kind not in LEFT_SO and (is_needed or always):
+    if steps and failure.kind != "overruled" and (is_needed or always):
         raise roll_back(session, steps, failure, plan.policy) from failure
     raise failure
 
@@ -65,7 +65,6 @@ def restore(session: Session, steps: Sequence[Step], like: Policy) -> None:
         timeout=RESTORED_WITHIN,
         accepts_minimum=like.accepts_minimum,
         keep_file=True,
-        cli=like.cli,
     )
     for step in steps:
         _until_kept(session, step, policy)
@@ -75,11 +74,12 @@ def steps_back_to(session: Session, former: Former) -> list[Step]:
     """List the steps that bring a blueprint back with its counts. Empty if there was none."""
     if former.blueprint is None:
         return []
-    return [partial(session.slices.apply, former.blueprint), *scaling_steps(session, former.scaled)]
+    apply = partial(apply_blueprint, session, former.blueprint)
+    return [apply, *scaling_steps(session, former.scaled)]
 
 
 def scaling_steps(session: Session, counts: dict[str, int]) -> list[Step]:
-    return [partial(session.slices.scale, artifact, count) for artifact, count in counts.items()]
+    return [partial(scale_slice, session, artifact, count) for artifact, count in counts.items()]
 
 
 def _steps_before(session: Session, plan: SlicePlan) -> list[Step]:
@@ -87,7 +87,7 @@ def _steps_before(session: Session, plan: SlicePlan) -> list[Step]:
     if plan.step == "scale":
         return scaling_steps(session, plan.running)
     steps = steps_back_to(session, former_blueprint(session, plan.current))
-    return steps or [partial(session.slices.delete, plan.id)]
+    return steps or [partial(delete_blueprint, session, plan.id)]
 
 
 def _until_kept(session: Session, step: Step, policy: Policy) -> None:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Refuses a deployment that nobody would check, that loses messages, or that fills the heap."""
+"""Refuses a deployment that nobody would check, or that loses messages."""
 
 from __future__ import annotations
 
@@ -23,20 +23,11 @@ from .released import Record
 def with_safeguards(
     predicted: Sequence[Finding], plan: SlicePlan, jars: Jars, params: Options
 ) -> list[Finding]:
-    """Turn the warnings about messages and the heap into refusals, and demand a check path."""
+    """Turn the warning about lost messages into a refusal, and demand a check path."""
     findings = [*_unchecked(plan, jars, params), *predicted]
     if not findings or _is_rollback(plan, jars):
         return list(predicted)
-    refusing = {"lost_messages"}
-    if _needs_more_heap(plan, jars):
-        refusing.add("small_heap")
-    return [replace(f, level=ERROR) if f.code in refusing else f for f in findings]
-
-
-def _needs_more_heap(plan: SlicePlan, jars: Jars) -> bool:
-    """Not in a resumed deployment: that has passed the check, and its stand-in would count now."""
-    grows = any(count > plan.running.get(a, 0) for a, count in plan.counts.items())
-    return grows and not (Record.read(jars.session, plan.id).former and _is_copied(plan, jars))
+    return [replace(f, level=ERROR) if f.code == "lost_messages" else f for f in findings]
 
 
 def _is_rollback(plan: SlicePlan, jars: Jars) -> bool:

@@ -129,11 +129,11 @@ def run(params: Options, session: Session) -> Data:
 
 def _on_disks(session: Session, look: Look, restarting: Collection[str]) -> Jars | None:
     """None if the task does not reach the disks, or no member knows what runs."""
-    if session.disks is None or not look.reliable or not session.dialect.CAN_STORE:
+    if session.disks is None or not look.reliable:
         return None
     jars = Jars(session, look)
-    # The cluster's own repository gets them after each start: see upload_again.
-    jars.running, jars.is_uploaded = set(restarting), False
+    jars.running = set(restarting)
+    jars.is_uploaded = False
     return jars
 
 

@@ -16,7 +16,6 @@ from collections.abc import Collection
 from contextlib import suppress
 from weakref import WeakKeyDictionary
 
-from ...api.management.rc4_api import rc4
 from ...cluster.report import short
 from ...host.jars.slice_jar import UnfitJar, read_slice
 from ...saving.tasks import Task
@@ -25,7 +24,6 @@ from ..via_leader import ask_members
 
 CONSUMER = "stream consumer"
 TASK = "scheduled task"
-QUESTIONS = {CONSUMER: rc4.consumers, TASK: rc4.scheduled_tasks}
 
 Handler = tuple[str, Task]  # with its kind
 
@@ -62,7 +60,7 @@ def _lost_since_seen(session: Session, active: set[str]) -> set[Handler]:
     cluster = frozenset(endpoint.url for endpoint in session.endpoints)
     seen = {entry for entry in _seen.get(cluster, ()) if entry[1].artifact in active}
     lost = set()
-    for kind in QUESTIONS if active else ():
+    for kind in (CONSUMER, TASK) if active else ():
         listed = _read_listed(session, kind)
         if listed is not None:
             lost |= _lacking(seen, kind, listed)
@@ -83,7 +81,9 @@ def _lacking(expected: set[Handler], kind: str, listed: Collection[Task]) -> set
 
 def _read_listed(session: Session, kind: str) -> set[Task] | None:
     """Ask all members in sync. None unless each one tells."""
-    told, silent = ask_members(session, session.last.reliable_ids, QUESTIONS[kind])
+    api = session.dialect
+    question = api.consumers if kind == CONSUMER else api.scheduled_tasks
+    told, silent = ask_members(session, session.last.reliable_ids, question)
     if silent or None in told.values():
         return None
     return set[Task]().union(*told.values())
