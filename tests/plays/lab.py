@@ -2,587 +2,278 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A cluster on sandbox hosts, driven by the commands a user types, for tests of plays and of faults."""
+"""A cluster of simulated nodes on sandbox hosts, driven by the commands that a user types."""
 
 from __future__ import annotations
 
-import base64
 import contextlib
 import hashlib
-import io
 import json
 import os
-import re
-import secrets
-import shutil
-import signal
 import ssl
 import subprocess
 import sys
 import time
-import tomllib
-import urllib.error
 import urllib.request
-import zipfile
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
-from typing import Dict, List, Optional, Sequence, Set, Union
 
 import hosts as sandbox
-import lab_rules
-import yaml
 from inventories import as_json
-from sampler import RUNBOOK, V1, Sampler
-from simnode.switches import Switches
-from simrc4.tls import Certificate
+from playbook_runs import Result, kill, start
+from simrc4.settings import derived_key
+from simrc4.switches import FILE as SWITCHES
+from simrc4.witness import Watcher
+from support.files.slice_jars import slice_jar
 
 ROOT = Path(__file__).resolve().parents[2]
-BLUEPRINT = (ROOT / "tests" / "sandbox" / "blueprint.toml").read_text(encoding="utf-8")
-SLICES = tomllib.loads(BLUEPRINT)["slices"]
-SWITCHES = "/etc/aether-sim.json"
-KEPT = "/root/kept-%s.tar"  # and who the members were
-# Of the key of a private authority. It is new in each run, because a test searches /var/tmp for it.
-PASSPHRASE = f"words-for-the-authority-{secrets.token_hex(4)}"
-FILES = ("/etc/aether", "/etc/systemd/system/aether.service", "/opt/aether", "/var/lib/aether")
-USERS = ("/etc/passwd", "/etc/shadow", "/etc/group", "/etc/gshadow")
-FILTER_FILES = "/etc/*-firewall.* /etc/systemd/system/*-firewall.* /etc/systemd/system/aether*.service.requires /etc/systemd/system/nftables.service.d"
-WIPE = """
-systemctl kill --signal=KILL aether 2>/dev/null; systemctl disable --now --quiet aether 2>/dev/null
-systemctl stop '*-firewall.timer'; rm -f /run/*-firewall.loaded
-nft list tables | grep pragmatica_ | while read -r table; do nft delete $table; done
-mountpoint -q /opt/aether && umount --lazy /opt/aether
-rm -rf %s %s /etc/systemd/system/aether.service.d /run/aether.lock* /var/lib/aether.lock /var/lib/aether-state/full-restart && systemctl daemon-reload && systemctl reset-failed
-""" % (" ".join(FILES), FILTER_FILES)
-NO_KEEPER = """
-systemctl disable --now --quiet aether-keeper 2>/dev/null
-rm -rf /etc/systemd/system/aether-keeper.service /etc/aether-keeper /opt/aether-keeper /var/lib/aether-state /var/lib/private/aether-state
-"""
-RESTORE = """
-cat > /run/aether.lock
-tar -xpf %s -C / && rm -f /var/lib/aether/.running && systemctl daemon-reload && systemctl enable --quiet aether
-"""
-# Where a release would have put the JAR. $1: its path in a repository.
-ON_DISK = """
-folder=$(sed -n 's/^ExecStart=.* -Dmaven.repo.local=\\([^ ]*\\) .*/\\1/p' /etc/systemd/system/*.service)
-[ -d "$folder" ] || exit 0
-mkdir -p "$folder/${1%/*}" && base64 -d > "$folder/$1" && chown -R --reference="$folder" "$folder/"
-"""
-# Stands before a node's management port and answers in its stead, as its one argument says.
-FRONT = r"""
-import socketserver, sys, time
-ANSWERS = {
-    "500": b'HTTP/1.1 500 Internal Server Error\r\ncontent-type: application/json\r\ncontent-length: 19\r\nconnection: close\r\n\r\n{"error": "broken"}',
-    "closing": b'HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: 4000\r\n\r\n{"error":',
+THREE = ["n1", "n2", "n3"]
+MANAGEMENT, APPLICATION, KEEPER = 8080, 8070, 9186
+CART = "org.example:cart:1.0.0"
+ROUTE = "/notes/count"
+SHOP = f'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "{CART}"\ninstances = 3\n'
+LOCK = "/run/aether.lock"
+VARIABLES = {
+    "aether_cluster_secret": "a secret of the cluster",
+    "aether_allow_overload": True,  # the hosts share this machine's processors
+    "aether_balancer_delay": 0,
+    "aether_bundle": False,
+    "aether_min_healthy_time": 1,
+    "aether_yes": True,  # nobody is there to confirm
 }
-class Front(socketserver.BaseRequestHandler):
-    def handle(self):
-        self.request.recv(65536)
-        if sys.argv[1] == "hanging":
-            time.sleep(600)
-        self.request.sendall(ANSWERS[sys.argv[1]])
-class Server(socketserver.ThreadingTCPServer):
-    daemon_threads = allow_reuse_address = True
-Server(("", 18080), Front).serve_forever()
-"""
-CLOSED = """table ip front {
-  chain closed {
-    type filter hook input priority filter;
-    iifname "eth0" tcp dport 8080 reject with tcp reset
-  }
+SETTINGS = {
+    "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
+    "ANSIBLE_DEPRECATION_WARNINGS": "true",
+    "ANSIBLE_INJECT_FACT_VARS": "false",
+    "ANSIBLE_NOCOLOR": "1",
+    "ANSIBLE_PYTHON_INTERPRETER": "auto_silent",
+    "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
+    "PYTHONUNBUFFERED": "1",
 }
+# All that has Aether's name. A new host has only the switches of the simulated node.
+TRACES = """
+find /etc /opt /run /var/lib /var/backups -name '*aether*' -prune 2>/dev/null
+grep aether /etc/passwd /etc/group; systemctl list-units --all --no-legend 'aether*'
+nft list tables
 """
-REDIRECT = """table ip front {
-  chain before {
-    type nat hook prerouting priority dstnat;
-    iifname "eth0" tcp dport 8080 redirect to :18080
-  }
-}
-"""
-# status wraps a finding into several items of a list, and indents all but the first by two blanks.
-CONTINUED_FINDING = re.compile(r'",\n +"  (?! )')
-RECAP = re.compile(r"^(\S+)\s+: ok=(\d+)\s+changed=(\d+)\s+unreachable=(\d+)\s+failed=(\d+)\s+skipped=(\d+)\s+rescued=(\d+)", re.M)
-
-
-@dataclass(frozen=True)
-class Result:
-    """What a play left: its name, exit code, everything it printed, seconds, and per host the counts of its recap."""
-
-    name: str
-    code: int
-    output: str
-    seconds: float
-
-    @property
-    def recap(self) -> Dict[str, Dict[str, int]]:
-        keys = ("ok", "changed", "unreachable", "failed", "skipped", "rescued")
-        return {m[0]: dict(zip(keys, map(int, m[1:]))) for m in RECAP.findall(self.output)}
-
-    @property
-    def changed(self) -> int:
-        return sum(counts["changed"] for counts in self.recap.values())
-
-    @property
-    def changes(self) -> List[str]:
-        """TASK: host, for everything that was changed."""
-        found, task = [], ""
-        for line in self.output.splitlines():
-            if line.startswith("TASK ["):
-                task = line[6 : line.rindex("]")]
-            elif line.startswith("changed: ["):
-                found.append("%s: %s" % (task, line[10 : line.index("]")]))
-        return found
-
-    @property
-    def deprecations(self) -> List[str]:
-        """Whatever Ansible says is on its way out; in these plays everything that uses it is ours."""
-        return [line for line in self.output.splitlines() if line.startswith("[DEPRECATION WARNING]")]
-
-    @property
-    def callback_failures(self) -> List[str]:
-        """Ansible only warns when a callback raises an exception."""
-        return re.findall(r".*(?:Callback dispatch|Failure using method).*", self.output)
-
-    @property
-    def text(self) -> str:
-        """The output without line breaks that only wrap it."""
-        findings_joined = CONTINUED_FINDING.sub(" ", self.output)
-        return " ".join(findings_joined.split())
-
-    @property
-    def phase(self) -> str:
-        """Name of the play that the output ends in."""
-        return (re.findall(r"^PLAY \[(.*)\] \**$", self.output, re.M) or [""])[-1]
-
-    @property
-    def commands(self) -> List[List[str]]:
-        """Each playbook that the output advises, with its options."""
-        printed = re.findall(r"ansible-playbook -i \S+ pragmatica\.aether\.(\w+(?: -e [\w=/,.-]+)*)", self.output)
-        return [command.split() for command in dict.fromkeys(printed)]
-
-    def tail(self, lines: int = 60) -> str:
-        return "\n".join(self.output.splitlines()[-lines:])
-
-
-def playbook(name: str) -> str:
-    """What a user types for a play of the collection. Others are paths from its playbooks."""
-    return str(ROOT / "playbooks" / (name + ".yml")) if "/" in name else "pragmatica.aether." + name
-
-
-def examples_of(module: str) -> list:
-    """The tasks that the documentation of a module shows."""
-    source = (ROOT / "plugins" / "modules" / (module + ".py")).read_text(encoding="utf-8")
-    return yaml.safe_load(re.search(r'EXAMPLES = r"""(.*?)"""', source, re.S)[1])
-
-
-def slice_jar() -> bytes:
-    """A JAR for every slice: a simulated node only looks at its checksum."""
-    content = io.BytesIO()
-    with zipfile.ZipFile(content, "w") as jar:
-        jar.writestr(zipfile.ZipInfo("slice.txt"), "a slice")
-    return content.getvalue()
+# The tests ask nodes of any secret.
+UNVERIFIED = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+UNVERIFIED.check_hostname = False
+UNVERIFIED.verify_mode = ssl.CERT_NONE
 
 
 class Lab:
-    """A pool of hosts with an inventory. ``time_factor`` other than 1 makes the simulated nodes quicker; ``api``: v1 or runbook; ``secret``: with TLS from it; ``own_ca``: with TLS from a private authority."""
+    """A pool of hosts with an inventory. ``switches``: those of the simulated nodes."""
 
-    made: List["Lab"] = []  # all labs of this process, for the table of faults
-
-    def __init__(self, name: str, hosts: Sequence[str], folder: Path, time_factor: float = 1.0, api: str = V1, secret: str = "", own_ca: bool = False, online: bool = True, **switches):
-        # Each of the processes that run tests side by side has pools of its own, and so has each clone.
+    def __init__(
+        self, name: str, hosts: Sequence[str], folder: Path, time_factor: float = 0.1, **switches
+    ):
+        # Each clone, and each of the processes that run tests side by side, has pools of its own.
         clone = hashlib.sha256(str(ROOT).encode()).hexdigest()[:4]
-        self.pool = sandbox.Pool("-".join(filter(None, (name, clone, os.environ.get("PYTEST_XDIST_WORKER")))))
+        worker = os.environ.get("PYTEST_XDIST_WORKER", "main")
+        self.pool = sandbox.Pool(f"{name}-{clone}-{worker}")
+        self.hosts = list(hosts)
+        self.folder = folder
+        self.variables: dict[str, object] = {"aether_jar": str(sandbox.jar()), **VARIABLES}
+        self.settings = {**SETTINGS, "XDG_STATE_HOME": str(folder / "state")}
+        self.program = [str(Path(sys.executable).with_name("ansible-playbook"))]
+        self.write_inventory = as_json  # or another function with its arguments
+        self.results: list[Result] = []
         self.pool.down()
-        self.hosts, self.folder, self.time_factor = list(hosts), folder, time_factor
-        self.switches, self.port = dict({"time_factor": time_factor}, **switches), 8080
-        # replace_node restarts a member before it cuts the new node off. A playbook does not run
-        # quicker on quick nodes, so it gets the time that real ones give it.
-        self.switches.setdefault("gossip_gives_up", Switches.gossip_gives_up / time_factor)
-        if secret or own_ca:
-            self.switches.setdefault("tls_forms", True)
-        self.pool.up(self.hosts, online)
-        self.formed: List[List[str]] = []
-        self.members: List[str] = []
-        self.routes: List[str] = []  # paths that every member must serve after each play of the manual
-        self.topics: Dict[str, List[str]] = {}  # a publisher's path -> the slices that must get its messages
-        self.names: Dict[str, str] = {}
-        self.more: Dict[str, str] = {}
-        self.variables: Dict[str, object] = {}  # what the inventory says for every play
-        self.skips_drains = True  # to save time; False leaves aether_graceful unset
-        self.write_inventory = as_json  # or another function of inventories.py
-        self.results: List[Result] = []
-        self.verdicts: List[bool] = []
-        Lab.made.append(self)
-        self.ips = {h: self.pool.ip(h) for h in self.hosts}
-        self.api = api
-        self.playbook = str(Path(sys.executable).with_name("ansible-playbook"))
-        self.speak(secret)
-        self.authority = self.folder / "authority" if own_ca else None
-        self.tls = self.tls or own_ca
-        self.jar = self.simulated_jar = sandbox.jar(api=api)
-        if self.authority:
-            self.play("authority", self.hosts)
-            self.context = ssl.create_default_context(cafile=str(self.authority / "ca.pem"))
-            self.context.load_cert_chain(str(self.authority / "client.pem"), str(self.authority / "client.key"))
+        self.pool.up(self.hosts)
+        self.ips = {host: self.pool.ip(host) for host in self.hosts}
+        packed = json.dumps({"time_factor": time_factor, **switches})
         for host in self.hosts:
-            self.switch(host)
+            self.pool.exec(host, "tee", SWITCHES, input=packed)
 
-    def speak(self, secret: str = "") -> None:
-        """From now on TLS from ``secret``, or none: to the nodes, and in the inventory."""
-        self.secret, self.tls = secret, bool(secret)
-        self.certificate = Certificate(secret, "witness", "localhost") if secret else None
-        self.context = self.certificate.as_client() if secret else None
-
-    @property
-    def headers(self) -> Dict[str, str]:
-        return {}
-
-    def __enter__(self) -> "Lab":
+    def __enter__(self) -> Lab:
         return self
 
-    def __exit__(self, *unused) -> None:
+    def __exit__(self, *unused: object) -> None:
         self.pool.down()
 
-    # what a user types
+    # What a user types
 
-    def inventory(self, hosts: Sequence[str], ids: Optional[Dict[str, str]] = None, others: Sequence[str] = (), retired: Sequence[str] = (), monitoring: Sequence[str] = (), **variables) -> Path:
-        """``ids``: node ids that differ from the host's name. ``others``: hosts that are not in aether_nodes; ``retired``: those in aether_retired.
+    def inventory(self, hosts: Sequence[str], groups: dict | None = None, **variables) -> Path:
+        """Write the inventory. ``groups``: those beside aether_nodes, each with its hosts."""
+        inventory = self.pool.inventory(hosts, {**self.variables, **variables})
+        for group, members in (groups or {}).items():
+            inventory[group] = self.pool.inventory(members)["aether_nodes"]
+        return self.write_inventory(inventory, self.folder / f"inventory-{'-'.join(hosts)}")
 
-        ``monitoring``: those in aether_monitoring, who have the variables that begin so.
+    def command(
+        self, name: str, *arguments: str, hosts: Sequence[str] = THREE, given=None, **variables
+    ) -> list[str]:
+        """Return the command for a playbook of the collection, or for a file of the lab's folder.
+
+        ``variables`` go into the inventory, and ``given`` are those that a user gives with -e.
         """
-        common = {"aether_jar": str(self.jar), "aether_heap": "128m", "aether_allow_overload": True, "aether_keeper": False, "aether_bundle": False}
-        if self.skips_drains:
-            common["aether_graceful"] = False
-        if self.api != V1:
-            common["aether_api"] = self.api
-        if self.secret:
-            common.update(aether_tls=True, aether_cluster_secret=self.secret)
-        if self.authority:
-            common.update(aether_tls=True, aether_tls_own_ca=str(self.authority), aether_tls_ca_passphrase=PASSPHRASE)
-            common.update(aether_ca_path="%s/ca.pem" % self.authority, aether_client_cert="%s/client.pem" % self.authority, aether_client_key="%s/client.key" % self.authority)
-        watching = {name: variables.pop(name) for name in list(variables) if name.startswith("aether_monitoring_")}
-        made = self.pool.inventory(hosts, {**common, **self.variables, **variables})
-        for host, identity in (ids or {}).items():
-            made["aether_nodes"]["hosts"][host]["aether_node_id"] = identity
-        for group, members in (("others", others), ("aether_retired", retired)):
-            if members:
-                made[group] = self.pool.inventory(members)["aether_nodes"]
-        if monitoring:
-            made["aether_monitoring"] = self.pool.inventory(monitoring, watching)["aether_nodes"]
-        return self.write_inventory(made, self.folder / ("inventory-%s" % "-".join(hosts)))
+        playbook = name if name.endswith(".yml") else f"pragmatica.aether.{name}"
+        words = [*self.program, "-i", str(self.inventory(hosts, **variables)), playbook, *arguments]
+        return [*words, "-e", json.dumps(given)] if given else words
 
-    def command(self, playbook: str, hosts: Sequence[str], *arguments: str, given: Optional[Dict[str, object]] = None, **variables) -> List[str]:
-        """``variables`` are the inventory's, ``given`` those that a user gives with -e. With ``names``, {name: address}, the play knows these, too: in a name space of its own, the machine's files stay as they are."""
-        words = [self.playbook, "-i", str(self.inventory(hosts, **variables)), playbook, *arguments]
-        if given:
-            words += ["-e", json.dumps(given)]
-        if not self.names:
-            return words
-        known = self.folder / "hosts"
-        known.write_text("127.0.0.1 localhost\n" + "".join("%s %s\n" % (address, name) for name, address in self.names.items()), encoding="utf-8")
-        return ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"', str(known), *words]
+    def start(self, words: list[str]) -> subprocess.Popen:
+        return start(words, cwd=self.folder, env={**os.environ, **self.settings})
 
-    def of_hosts(self, **variables) -> List[str]:
-        """Arguments of a play that give single hosts variables of their own: another inventory beside the first."""
-        path = self.folder / "of-hosts.json"
-        path.write_text(json.dumps({"aether_nodes": {"hosts": variables}}), encoding="utf-8")
-        return ["-i", str(path)]
+    def play(self, name: str, *arguments: str, ok: bool | None = True, **options) -> Result:
+        """Run a playbook. ``ok``: whether it must succeed or fail; None accepts both."""
+        result = self.play_until(name, "", lambda process: None, *arguments, **options)
+        assert ok in (None, result.code == 0), result.tail()
+        return result
 
-    def play_of(self, tasks: list, hosts: str) -> str:
-        """Write a playbook with these tasks; its name for ``play``."""
-        play = {"hosts": hosts, "become": True, "gather_facts": False, "tasks": tasks}
+    def play_until(self, name: str, text: str, then: Callable, *arguments, **options) -> Result:
+        """Run a playbook, and call ``then(process)`` as soon as it prints the text."""
+        began = time.monotonic()
+        lines = []
+        has_printed = False
+        with self.start(self.command(name, *arguments, **options)) as process:
+            try:
+                for line in process.stdout:
+                    lines.append(line)
+                    if text in line and not has_printed:
+                        has_printed = True
+                        then(process)
+            except BaseException:
+                kill(process)
+                raise
+        result = Result(process.returncode, "".join(lines))
+        self.results.append(result)
+        (self.folder / f"run-{len(self.results)}.txt").write_text(result.output, encoding="utf-8")
+        print(f"    {name} ended with {result.code} after {time.monotonic() - began:.0f} s")
+        assert has_printed, f"'{text}' was never printed:\n{result.tail()}"
+        assert not result.warnings, result.warnings
+        return result
+
+    def own_play(self, hosts: str = "aether_nodes", **keywords) -> str:
+        """Write a playbook with one play, and return its name."""
+        play = {"hosts": hosts, "become": True, "gather_facts": False, **keywords}
         (self.folder / "own.yml").write_text(json.dumps([play]), encoding="utf-8")
-        return str(self.folder / "own")
+        return "own.yml"
 
-    def play(self, name: str, hosts: Optional[Sequence[str]] = None, *arguments: str, ok: Optional[bool] = True, **variables) -> Result:
-        """Run the play ``name`` for ``hosts`` in the lab's folder; ``ok`` says how it must end (None: either way)."""
-        is_judged = self.api == V1 and self.jar == self.simulated_jar and "/" not in name
-        before = lab_rules.calm_snapshot(self, hosts or self.hosts) if is_judged else None
-        start = time.monotonic()
-        done = subprocess.run(
-            self.command(playbook(name), hosts or self.hosts, *arguments, **variables),
-            cwd=self.folder, env=self.environment(), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        )
-        result = Result(name, done.returncode, done.stdout, time.monotonic() - start)
-        self.results.append(result)
-        print("    %s %s ended with %d after %.0f s" % (name, " ".join(arguments), result.code, result.seconds), flush=True)
-        assert not result.deprecations, result.deprecations
-        assert not result.callback_failures, result.callback_failures
-        lab_rules.check_run(self, hosts or self.hosts, result, before, "--check" in arguments)
-        if ok is not None:
-            assert (result.code == 0) is ok, result.tail()
-        return result
+    def deploy_shop(self, *arguments: str, manifest: Sequence[str] = (), **options) -> Result:
+        """Deploy an application with one slice. ``manifest``: more lines for that of the slice."""
+        (self.folder / "shop.toml").write_text(SHOP, encoding="utf-8")
+        routes = [("GET", ROUTE, "public")]
+        slice_jar(self.folder / "cart-1.0.0.jar", CART, routes=routes, more=manifest)
+        given = {"aether_blueprint": "shop.toml", "aether_check_path": ROUTE}
+        return self.play("deploy", *arguments, given=given, **options)
 
-    def play_until(self, name: str, hosts: Sequence[str], line: str, then, *arguments: str, **variables) -> Result:
-        """Run a play and call ``then(process)`` as soon as its output has ``line``; the result once it has ended."""
-        start, output = time.monotonic(), []
-        process = subprocess.Popen(
-            ["env", "--default-signal=INT", *self.command(playbook(name), hosts, *arguments, **variables)],  # a background job ignores Ctrl-C
-            cwd=self.folder, env=self.environment(), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True,
-        )
-        done = False
-        for printed in process.stdout:
-            output.append(printed)
-            if not done and line in printed:
-                done = True
-                then(process)
-        process.wait()
-        assert done, "'%s' was never printed:\n%s" % (line, "".join(output[-60:]))
-        result = Result(name, process.returncode, "".join(output), time.monotonic() - start)
-        self.results.append(result)
-        print("    %s, met at '%s', ended with %d after %.0f s" % (name, line, result.code, result.seconds), flush=True)
-        assert not result.deprecations, result.deprecations
-        assert not result.callback_failures, result.callback_failures
-        return result
+    # What happens to the hosts
 
-    @staticmethod
-    def interrupt(process) -> None:
-        """Ctrl-C, which reaches the whole foreground group; again after 5 s, as a user would, for Ansible misses one now and then."""
-        for _attempt in range(3):
-            os.killpg(process.pid, signal.SIGINT)
-            with contextlib.suppress(subprocess.TimeoutExpired):
-                process.wait(5)
-                return
+    def shell(self, host: str, script: str, check: bool = True) -> str:
+        return self.pool.exec(host, "sh", "-c", script, check=check).stdout.strip()
 
-    def environment(self) -> Dict[str, str]:
-        """What an interrupted drain leaves lies in the lab's own folder; ``more`` goes on top."""
-        quick = {"ANSIBLE_CALLBACK_PLUGINS": str(ROOT / "tests/sandbox/callback"), "AETHER_SANDBOX_TIME_FACTOR": str(self.time_factor)}
-        return dict({**os.environ, **quick}, XDG_STATE_HOME=str(self.folder / "state"), ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"), ANSIBLE_STDOUT_CALLBACK="ansible.builtin.default", ANSIBLE_NOCOLOR="1", ANSIBLE_PYTHON_INTERPRETER="auto_silent", ANSIBLE_INJECT_FACT_VARS="false", ANSIBLE_DEPRECATION_WARNINGS="true", PYTHONUNBUFFERED="1") | self.more
+    def succeeds(self, host: str, script: str) -> bool:
+        return self.pool.exec(host, "sh", "-c", script, check=False).returncode == 0
 
-    # what the test does to it
+    def crash(self, host: str) -> None:
+        """Send SIGKILL to the process of the host's node."""
+        self.shell(host, "systemctl kill --kill-whom=main --signal=KILL aether")
 
-    def switch(self, host: str, **switches) -> None:
-        """Set switches for the next start of the node on ``host``; what was set before for it is forgotten."""
-        values = json.dumps(dict(self.switches, **switches))
-        self.pool.exec(host, "sh", "-c", "cat > %s && rm -f /var/lib/aether/.sim-starts" % SWITCHES, input=values)
+    def power_off(self, *hosts: str) -> None:
+        """The kernel's tables go, too. A sandbox host would keep them with its network."""
+        for host in hosts:
+            self.pool.kill(host)
+        for host in hosts:
+            sandbox.run("ip", "netns", "exec", self.pool.netns(host), "nft", "flush", "ruleset")
 
-    def switch_now(self, host: str, **switches) -> None:
-        """Set switches of the node that runs on ``host``, which takes them from its own host alone."""
-        words = ["curl", "-sf"]
-        if self.secret:
-            self.pool.exec(host, "sh", "-c", "umask 077; cat > /run/own.pem", input=self.certificate.chain.decode())
-            words += ["-k", "--cert", "/run/own.pem"]
-        self.pool.exec(host, *words, "-X", "POST", "%s://127.0.0.1:8080/sim/switches" % ("https" if self.secret else "http"), "-d", json.dumps(switches))
+    def power_on(self, *hosts: str) -> None:
+        """Boot the hosts until they have ssh. Their launchers may wait for much longer."""
 
-    def form(self, hosts: Sequence[str]) -> None:
-        """A cluster with something to lose: two slices, and where there are any a changed threshold."""
-        self.play("site", hosts)
-        self.fill(hosts)
+        def has_ssh(host: str) -> bool:
+            return bool(self.pool.init_pid(host)) and self.succeeds(host, "systemctl is-active ssh")
 
-    def form_again(self, hosts: Sequence[str]) -> None:
-        """All hosts as they were after the first ``form_again`` with these members, whatever was done to them since: in seconds, without new hosts and without a play.
+        for host in hosts:
+            self.pool.boot(host, wait=False)
+        self.wait(lambda: all(map(has_ssh, hosts)), "the hosts to boot")
 
-        ``hosts`` get back the files that site.yml had written there, and are started; the others are empty again.
-        """
-        self.members = list(hosts)
-        self.empty()
-        for host in set(self.hosts) - set(hosts):
-            self.pool.exec(host, "userdel", "aether", check=False)
-        kept = KEPT % "-".join(hosts)
-        if list(hosts) not in self.formed:
-            self.form(hosts)
-            for host in hosts:
-                self.pool.exec(host, "sh", "-c", f'tar --ignore-failed-read -cf "$@" {FILTER_FILES}', "sh", kept, *FILES, *USERS)
-            self.formed.append(list(hosts))
-            return
-        # As if a play started the nodes: they need not wait for each other, since they start in order.
-        lock = json.dumps({"until": time.time() + 60})
-        with ThreadPoolExecutor(max_workers=len(hosts)) as workers:
-            list(workers.map(lambda host: self.pool.exec(host, "sh", "-c", RESTORE % kept, input=lock), hosts))
-        for number, host in enumerate(hosts, 1):
-            self.pool.exec(host, "systemctl", "start", "aether")
-            if number <= len(hosts) // 2:
-                self.wait(lambda: len(self.seen(host)) == number, "%s to see the earlier members" % host)
-            else:  # nothing is written any more, so the next one gets in sync
-                self.wait(lambda: all(self.at_one(h, hosts[:number]) for h in hosts[:number]), "%s to join the cluster" % host)
-            self.pool.exec(host, "rm", "/run/aether.lock")
-        self.fill(hosts)
-        self.wait(lambda: all(self.has_state(h) for h in hosts), "everyone to have the blueprint")
-
-    def empty(self) -> None:
-        """No node and nothing of one on any host, but for its user; and whatever was done to the hosts is mended."""
-        self.pool.heal()
-        self.names = {}
-        shutil.rmtree(self.folder / "state", ignore_errors=True)
-        with ThreadPoolExecutor(max_workers=len(self.hosts)) as workers:
-            list(workers.map(self.wipe, self.hosts))
-
-    def at_one(self, host: str, hosts: Sequence[str]) -> bool:
-        """Does ``host`` see a formed cluster of ``hosts``, led by the first of them?"""
-        if self.api == RUNBOOK:
-            health = self.get(host, "/health")
-            return health["quorum"] and health["nodeCount"] == len(hosts)
-        return self.seen(host) == set(hosts) and self.get(host, "/api/status").get("leader") == hosts[0]
-
-    def seen(self, host: str) -> Set[str]:
-        """Ids of the members that ``host`` is connected to, with its own."""
-        nodes = self.get(host, "/cluster/status")["nodes"] if self.api == RUNBOOK else self.get(host, "/api/status")["cluster"].get("nodes", [])
-        return {node["id"] for node in nodes}
-
-    def ready(self, host: str) -> bool:
-        """By its own word."""
-        try:
-            self.request("GET", host, "/health" if self.api == RUNBOOK else "/health/ready")
-        except urllib.error.HTTPError:
-            return False
-        return True
-
-    def has_state(self, host: str) -> bool:
-        """Does it show the slices that the cluster was given?"""
-        if self.api == RUNBOOK:
-            return len({i["artifact"] for i in self.get(host, "/slices")}) == len(SLICES)
-        return bool(self.get(host, "/api/blueprints").get("blueprints"))
-
-    def has_saved(self, text: str, *hosts: str) -> bool:
-        """Whether the keeper of each host has saved a state that contains the text."""
-        search = ("sh", "-c", 'grep -qsF "$0" /var/lib/aether-state/*/state.json', text)
-        return all(self.pool.exec(host, *search, check=False).returncode == 0 for host in hosts)
-
-    def wipe(self, host: str) -> None:
-        if not self.pool.powered(host):
-            self.boot(host)
-        self.pool.thaw(host)
-        self.unfront(host)
-        self.pool.exec(host, "sh", "-c", WIPE)
-        self.switch(host)
-
-    def reinstall(self, host: str) -> None:
-        """As ``wipe``, and the keeper and its saved states are gone, too."""
-        if not self.pool.powered(host):
-            self.boot(host)
-        self.pool.exec(host, "sh", "-c", NO_KEEPER)
-        self.wipe(host)
-
-    def saved_versions(self, host: str) -> List[int]:
-        """The numbers of the states that the host's keeper has, the newest last."""
-        names = self.pool.exec(host, "ls", "/var/lib/aether-state/", check=False).stdout
-        return sorted(map(int, re.findall(r"Z-(\d+)$", names, re.M)))
-
-    def boot(self, host: str) -> None:
-        """Switch a host on again, with its node stopped: that would wait for other hosts, and the end of the boot for it."""
-
-        def does(*command: str) -> bool:
-            return self.pool.init_pid(host) is not None and self.pool.exec(host, "systemctl", *command, check=False).returncode == 0
-
-        self.pool.boot(host, wait=False)
-        self.wait(lambda: does("stop", "aether"), "%s to boot" % host)
-        self.wait(lambda: does("is-active", "--quiet", "ssh"), "ssh on %s" % host)
-
-    def fill(self, hosts: Sequence[str]) -> None:
-        if self.api == RUNBOOK:
-            for entry in SLICES:
-                if self.tls:  # which the command does not speak
-                    self.request("POST", hosts[0], "/admin/blueprint", json.dumps(entry))
-                else:
-                    self.cli(hosts[0], "blueprint update %s --instances=%d" % (entry["artifact"], entry["instances"]))
-        else:
-            self.apply(hosts, BLUEPRINT)
-            self.request("POST", hosts[0], "/api/thresholds", json.dumps({"metric": "cpu.usage", "warning": 0.6, "critical": 0.85}))
-        self.wait(lambda: self.active(hosts[0]) == 5, "the slices to be active")
-
-    def apply(self, hosts: Sequence[str], blueprint: str, jars: Optional[Dict[str, bytes]] = None) -> None:
-        """Put a JAR for each slice of a blueprint on the hosts, and apply it, without a play. ``jars``: by the slices' names."""
-        for entry in tomllib.loads(blueprint)["slices"]:
-            group, name, version = entry["artifact"].split(":")
-            path = f"{group.replace('.', '/')}/{name}/{version}/{name}-{version}.jar"
-            jar = jars[name] if jars else slice_jar()
-            self.request("PUT", hosts[0], f"/repository/{path}", jar)
-            for host in hosts:
-                self.pool.exec(host, "sh", "-c", ON_DISK, "sh", path, input=base64.b64encode(jar).decode())
-        self.request("POST", hosts[0], "/api/blueprint", blueprint)
-
-    def cli(self, host: str, command: str) -> str:
-        """What aether-cli says; it ends with 0 also when the node refused."""
-        done = subprocess.run([sys.executable, str(sandbox.CLI), "--host", self.ips[host] + ":8080", "-c", command], capture_output=True, text=True, check=True)
-        assert not done.stdout.startswith("Error:"), done.stdout
-        return done.stdout
-
-    def front(self, host: str, how: str) -> None:
-        """From now on new connections to the management of ``host`` from outside are "500", "hanging", or "closing" in the middle of an answer."""
-        self.pool.exec(host, "systemd-run", "--quiet", "--unit", "front", "python3", "-c", FRONT, how)
-        self.wait(lambda: ":18080 " in self.pool.exec(host, "ss", "-lntH").stdout, "what stands before the node")
-        self.pool.exec(host, "nft", "-f", "-", input=REDIRECT)
-
-    def close(self, host: str) -> None:
-        """From now on the management port of ``host`` is closed to everybody else; the node goes on. ``unfront`` opens it again."""
-        self.pool.exec(host, "nft", "-f", "-", input=CLOSED)
-
-    def unfront(self, host: str) -> None:
-        self.pool.exec(host, "nft", "delete", "table", "ip", "front", check=False)
-        self.pool.exec(host, "systemctl", "stop", "front", check=False)
-
-    def active(self, host: str) -> int:
-        """Active instances of all slices, in the view of ``host``."""
-        if self.api == RUNBOOK:
-            return sum(1 for i in self.get(host, "/slices") if i["state"] == "ACTIVE")
-        return sum(1 for s in self.get(host, "/api/slices").get("slices", []) for i in s.get("instances", []) if i["state"] == "ACTIVE")
+    # What the hosts show
 
     def runs(self, host: str) -> bool:
-        return self.pool.exec(host, "systemctl", "is-active", "--quiet", "aether", check=False).returncode == 0
+        return self.succeeds(host, "systemctl is-active aether")
 
-    def enabled(self, host: str) -> bool:
-        return self.pool.exec(host, "systemctl", "is-enabled", "--quiet", "aether", check=False).returncode == 0
-
-    def get(self, host: str, path: str):
-        return json.loads(self.request("GET", host, path), strict=False)  # docs/product.md 4
-
-    def request(self, method: str, host: str, path: str, body: Union[str, bytes, None] = None) -> str:
-        data = body.encode() if isinstance(body, str) else body
-        request = urllib.request.Request(self.url(host) + path, data=data, headers=self.headers, method=method)
-        with urllib.request.urlopen(request, timeout=5, context=self.context) as response:
-            return response.read().decode()
-
-    def url(self, host: str) -> str:
-        return "%s://%s:%d" % ("https" if self.tls else "http", self.ips[host], self.port)
-
-    def started(self, host: str) -> str:
-        """When the host's node was started, on the host's own clock; empty when it was not."""
-        return self.pool.exec(host, "systemctl", "show", "aether", "--property", "ExecMainStartTimestampMonotonic", "--value").stdout.strip()
-
-    def starts(self, host: str) -> int:
-        """How often the host's node was started."""
-        return self.pool.exec(host, "journalctl", "--unit=aether", "--output=cat", "--no-pager").stdout.count("Started aether.service")
+    def is_enabled(self, host: str) -> bool:
+        """systemctl also succeeds for a unit that cannot be enabled."""
+        return self.shell(host, "systemctl is-enabled aether", check=False) == "enabled"
 
     def release(self, host: str) -> str:
-        """The release that the host's node is started with."""
-        return self.pool.exec(host, "readlink", "/opt/aether/current").stdout.strip().rpartition("/")[2]
+        return self.shell(host, "readlink /opt/aether/current")
 
-    def lists(self, hosts: Optional[Sequence[str]] = None) -> Dict[str, List[str]]:
-        """The list that each host's node runs with, by its own word; where the API shows none, the one it will have at its next start."""
-        return {h: self._list_of(h) for h in hosts or self.hosts}
+    def admitted(self, host: str) -> list[str]:
+        """Return the names in the host's list of members."""
+        lines = self.shell(host, "cat /opt/aether/launcher/members").splitlines()
+        return sorted(line.split()[0] for line in lines)
 
-    def _list_of(self, host: str) -> List[str]:
-        if self.api == V1:
-            return sorted(self.get(host, "/api/cluster/topology")["coreNodes"])
-        peers = re.findall(r"--peers=(\S*)", self.pool.exec(host, "cat", "/etc/systemd/system/aether.service").stdout)[0].split(",")
-        addresses = [peer.partition(":")[0] for peer in peers if peer]
-        return sorted([h for h in self.hosts if self.ips[h] in addresses or h in addresses] + [host])
+    def locked(self) -> list[str]:
+        """List the hosts that have the cluster's lock."""
+        powered = filter(self.pool.powered, self.hosts)
+        return [host for host in powered if self.succeeds(host, f"test -e {LOCK}")]
 
-    def wait(self, condition, what: str, seconds: float = 60.0) -> None:
-        end = time.monotonic() + seconds
-        while time.monotonic() < end:
-            try:
+    def traces(self, hosts: Sequence[str]) -> set[str]:
+        """Return the files, users, units and tables of Aether on these hosts."""
+        found = "\n".join(self.shell(host, TRACES, check=False) for host in hosts)
+        return set(found.splitlines()) - {f"{LOCK}.guard", SWITCHES}
+
+    # What the nodes say
+
+    @property
+    def key(self) -> str:
+        return derived_key(self.variables["aether_cluster_secret"])
+
+    def request(self, host: str, path: str, body=None, port: int = MANAGEMENT):
+        """GET, or POST if there is a body. Return the answer's JSON."""
+        content = None if body is None else json.dumps(body).encode()
+        url = f"https://{self.ips[host]}:{port}{path}"
+        request = urllib.request.Request(url, content, {"X-API-Key": self.key})
+        with urllib.request.urlopen(request, timeout=10, context=UNVERIFIED) as response:
+            return json.load(response)
+
+    def node_id(self, host: str) -> str:
+        return self.request(host, "/health/live")["nodeId"]
+
+    def node_ids(self, hosts: Sequence[str] = THREE) -> set[str]:
+        return set(map(self.node_id, hosts))
+
+    def is_cluster(self, hosts: Sequence[str] = THREE) -> bool:
+        """Tell whether each of these hosts has exactly their processes as its voters."""
+        ids = {host: self.node_id(host) for host in hosts}
+        for host, own in ids.items():
+            voting = self.request(host, f"/api/v1/nodes/status/{own}")["voterReconfiguration"]
+            if voting["stage"] != "STABLE" or set(voting["installedVoters"]) != set(ids.values()):
+                return False
+        return True
+
+    def serves(self, hosts: Sequence[str] = THREE) -> bool:
+        """Tell whether these hosts are a cluster, and the shop answers on each."""
+        answers = (self.request(host, ROUTE, port=APPLICATION) for host in hosts)
+        return self.is_cluster(hosts) and all(answers)
+
+    # Waiting and watching
+
+    def wait(self, condition: Callable[[], object], what: str, seconds: float = 180) -> None:
+        deadline = time.monotonic() + seconds
+        while time.monotonic() < deadline:
+            with contextlib.suppress(OSError, KeyError, ValueError):  # not up yet
                 if condition():
                     return
-            except (OSError, KeyError, ValueError):
-                pass  # not up yet
-            time.sleep(0.2)
-        raise AssertionError("waited %.0f s for %s" % (seconds, what))
+            time.sleep(0.5)
+        raise AssertionError(f"waited {seconds:.0f} s for {what}")
 
-    def witness(self, ids: Optional[Dict[str, str]] = None, **options) -> Sampler:
-        """The outside observer of all hosts, those to come included; of ``ids``, id -> host, where ids are not the hosts' names."""
-        places = ids or {h: h for h in self.hosts}
-        return Sampler({i: self.url(h) for i, h in places.items()}, time_factor=self.time_factor, api=self.api, context=self.context, **options)
+    def wait_for_successor(self, host: str, previous_id: str) -> None:
+        """Wait until the host's node has a seat under another id."""
+        self.wait(lambda: self.node_id(host) != previous_id and self.serves(), f"{host} to return")
 
-    def judge(self, witness: Sampler) -> None:
-        """The majority was kept all the time, and no change of leader took longer than the product's own 25 s."""
-        report = witness.report
-        self.verdicts.append(report["majority_kept"])
-        print("    witness: majority kept %s, longest without a leader %.1f s, %d samples" % (report["majority_kept"], report["max_leaderless_seconds"], report["samples"]), flush=True)
-        assert report["majority_kept"], witness.table()
-        assert report["max_leaderless_seconds"] < 25, witness.table()
+    def wait_until_saved(self, text: str, hosts: Sequence[str] = THREE) -> None:
+        """Wait until the keeper of each host has saved a state that contains the text."""
+        search = f"grep -qsF '{text}' /var/lib/aether-state/*/state.json"
+        self.wait(lambda: all(self.succeeds(host, search) for host in hosts), "a saved state")
 
-    def judge_lost(self, witness: Sampler) -> None:
-        """The fault itself took the majority, and the witness saw it."""
-        self.verdicts.append(witness.report["majority_kept"])
-        assert not witness.report["majority_kept"], witness.table()
+    @contextlib.contextmanager
+    def watched(self) -> Iterator[Watcher]:
+        """Check that no id starts twice meanwhile, and no majority is lost without an excuse."""
+        urls = {host: f"https://{self.ips[host]}:{MANAGEMENT}" for host in self.hosts}
+        with Watcher(urls, self.key, UNVERIFIED) as witness:
+            yield witness
+        for host in filter(self.pool.powered, self.hosts):
+            witness.read_log(host, self.shell(host, "journalctl --unit=aether --output=cat"))
+        assert witness.complaints() == []

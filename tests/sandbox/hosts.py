@@ -31,13 +31,12 @@ from hosts_rootfs import CACHE, PATH, SandboxError, build, ensure_machine, jar, 
 from privileges import IP_FORWARD, cgroup_root  # noqa: E402
 from witness_address import WITNESS_OCTET, send_from_witness_address  # noqa: E402
 
-__all__ = ["CACHE", "CLI", "Pool", "SandboxError", "build", "jar", "javac", "main", "pools", "rootfs", "ssh_key", "wait_for"]  # what tests and the quickstart use
+__all__ = ["CACHE", "Pool", "SandboxError", "build", "jar", "javac", "main", "pools", "rootfs", "ssh_key", "wait_for"]  # what tests and the quickstart use
 
 RUN = Path("/run/aether-sandbox")
 LOCK = Path("/run/lock/aether-sandbox.lock")  # held while resources are made or removed, never during a boot
 INIT = Path(__file__).resolve().parent / "hosts_init.py"
 PYTHON = Path(__file__).resolve().parent / "compiled" / "sitecustomize.py"
-CLI = Path(__file__).resolve().parent / "node" / "aether-cli"  # of the simulated node with the runbook's API
 NETWORKS = ["10.77.%d" % n for n in range(10, 250)]
 FIRST_OCTET = 11  # .1 is the controller, this machine
 DISK_SIZE = "4G"  # at most; a tmpfs takes what is written
@@ -243,7 +242,6 @@ class Pool:
         run("mount", "-t", "overlay", "-o", layers, "sandbox-" + host, root)
         write(root / "etc/hostname", host + "\n")
         write(root / "etc/resolv.conf", name_servers())
-        write(root / "usr/local/bin/aether-cli", CLI.read_text(encoding="utf-8"), 0o755)
         if os.environ.get("AETHER_SANDBOX_KEEP_COMPILED"):
             write(root / "usr/lib/python3/dist-packages/usercustomize.py", PYTHON.read_text(encoding="utf-8"))
 
@@ -586,8 +584,7 @@ def parser() -> argparse.ArgumentParser:
     verb("build", "make the hosts' root file system, once").add_argument("--force", action="store_true", help="also when there is one")
     sub = verb("jar", "build the simulated node's JAR and print its path")
     sub.add_argument("out", nargs="?", type=Path, help="copy it here")
-    sub.add_argument("--api", choices=["v1", "runbook"], default="v1", help="which API the node has; by default %(default)s")
-    sub.add_argument("--release", default="", help="rc4, another release after April, or any word for another checksum; with switches: rc4+time_factor=0.1,never_halts=true")
+    sub.add_argument("--release", default="rc4", help="by default %(default)s; rc4+two has another checksum, and rc4+time_factor=0.1 a switch")
     sub = verb("javac", "compile with the hosts' JDK")
     sub.add_argument("source", type=Path, help="folder with *.java")
     sub.add_argument("output", type=Path, help="folder for the classes")
@@ -639,7 +636,7 @@ def act(options: argparse.Namespace) -> int:
     if verb == "build":
         print(build(options.force))
     elif verb == "jar":
-        made = jar(options.release, options.api)
+        made = jar(options.release)
         print(shutil.copyfile(made, options.out) if options.out else made)
     elif verb == "javac":
         javac(options.source, options.output)

@@ -283,23 +283,22 @@ def javac(source: Path, output: Path) -> None:
         shutil.copytree(folder / "classes", output, dirs_exist_ok=True)
 
 
-def jar(release: str = "", api: str = "v1") -> Path:
+def jar(release: str = "rc4") -> Path:
     """The simulated node's JAR in the cache, built anew when a source changed.
 
-    ``release``: a word that goes into the JAR, so that a test can have two releases with different checksums, or a release
-    such as ``rc4`` (node/simrc4/README.md). ``api``: v1 or runbook.
+    ``release``: as node/jar.py describes it.
     """
     sys.path.insert(0, str(Path(__file__).resolve().parent / "node"))
     import jar as packing
 
     try:
-        out = CACHE / "jar" / ("aether-node-%s.jar" % packing.sources_digest(release, api)[:12])
+        out = CACHE / "jar" / ("aether-node-%s.jar" % packing.sources_digest(release)[:12])
     except ValueError as error:
         raise SandboxError(str(error)) from None
     with locked(CACHE / "jar.lock"):
         if not out.exists():
             say("building the simulated node's JAR")
-            packing.build_jar(out, javac, release, api)
+            packing.build_jar(out, javac, release)
     return out
 
 

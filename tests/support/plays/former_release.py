@@ -7,9 +7,9 @@
 from __future__ import annotations
 
 import subprocess
+from pathlib import Path
 
-from lab import ROOT
-
+ROOT = Path(__file__).resolve().parents[3]
 RELEASE = "d242e35"
 
 

@@ -20,8 +20,6 @@ public final class Launcher {
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("SIMNODE_CHILD", "1");
-        String home = System.getProperty("user.home") + "/.m2/repository";
-        builder.environment().put("SIMNODE_LOCAL", System.getProperty("maven.repo.local", home));
         StringBuilder properties = new StringBuilder();
         for (String name : System.getProperties().stringPropertyNames()) {
             if (name.matches("(pragmatica\\.)?aether\\..*|maven\\.repo\\.local|user\\.home|java\\.class\\.path")) {

@@ -1,6 +1,0 @@
-# Copyright: Contributors to the pragmatica.aether project
-# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-# SPDX-License-Identifier: GPL-3.0-or-later
----
-- name: Form a cluster of three nodes of 1.0.0-rc4
-  ansible.builtin.import_playbook: ../../playbooks/site.yml
