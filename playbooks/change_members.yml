@@ -71,8 +71,8 @@
 - name: Form the cluster anew
   ansible.builtin.import_playbook: form_anew.yml
 
-# On 1.0.0-rc4, the three founders, or the first two nodes of a growth. They wait for each other, so
-# this saves time. Further members join in a later play.
+# The three founders, or the first two nodes of a growth. They wait for each other, so this saves
+# time. Further members join in the next play.
 - name: Start the nodes that get their seats together
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=true) }}"
   strategy: linear
@@ -104,25 +104,6 @@
         aether__batch_variables: "{{ ansible_play_hosts_all | map('extract', hostvars) }}"
       run_once: true
 
-# Only where no member is free for a drain. The next play's order depends on the outcome.
-- name: Start a new node before any member stops
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(0) }}"
-  strategy: linear
-  any_errors_fatal: false
-  timeout: 0
-  gather_facts: false
-  become: true
-  serial: 1
-  max_fail_percentage: 0
-  vars:
-    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
-  tasks:
-    - name: Check the quorum, start the node, and check the quorum again
-      ansible.builtin.include_role:  # few runs get here, and each import is read at the start
-        name: pragmatica.aether.aether_roll
-        tasks_from: step.yml
-      vars: {aether__only_step: true, aether_play: 0}
-
 # In the order of the plan. The play stops at the first host that fails or is unreachable.
 - name: Change the members, one at a time
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=false) }}"
@@ -142,26 +123,24 @@
         tasks_from: step.yml
       vars: {aether__only_step: true}
 
-# Some changes need stages, for example from 3 to 9 members by way of 5 and 7. Then a host has several steps.
+# A node that hangs is stopped above, and starts here. A member may also resize, and then restart.
 - name: Change the members that need a second step
-  ansible.builtin.import_playbook: change_one_by_one.yml
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(2, anew=false) }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  become: true
+  serial: 1
+  max_fail_percentage: 0
   vars:
-    aether_play: 2
-
-- name: Change the members that need a third step
-  ansible.builtin.import_playbook: change_one_by_one.yml
-  vars:
-    aether_play: 3
-
-- name: Change the members that need a fourth step
-  ansible.builtin.import_playbook: change_one_by_one.yml
-  vars:
-    aether_play: 4
-
-- name: Change the members that need a fifth step
-  ansible.builtin.import_playbook: change_one_by_one.yml
-  vars:
-    aether_play: 5
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
+  tasks:
+    - name: Check the quorum, and carry out the host's step
+      ansible.builtin.include_role:  # few runs get here, and each import is read at the start
+        name: pragmatica.aether.aether_roll
+        tasks_from: step.yml
+      vars: {aether__only_step: true, aether_play: 2}
 
 - name: Keep the cluster's state on the hosts
   ansible.builtin.import_playbook: keeper.yml

@@ -33,14 +33,14 @@
         name: pragmatica.aether.aether_lock
       vars:
         aether__playbook: deploy
-        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
+        aether__extra_lock_seconds: 480  # instances may take minutes to start
         aether__healthy:
           - "{{ aether_healthy_deadline | default(60) }}"
           - "{{ aether_min_healthy_time | default(10) }}"
         aether__migration: "{{ aether_migration_timeout | default(600) if aether__blueprint is search('[.]jar$') else 0 }}"
         aether_lock_planning_seconds: "{{ 60 + 5 * (aether__healthy | map('float') | max) + aether__migration | float }}"
 
-    # It would not find the JARs where they are copied to. With the lock, this visit also reads the notes of drains.
+    # It would not find the JARs where they are copied to.
     - name: Refuse a node in standby, or one that the collection has not installed
       pragmatica.aether._aether_host_info:
         refuse_foreign: true
@@ -49,11 +49,6 @@
       any_errors_fatal: true
       vars: {aether__if_reachable: true, aether__checks_identity: true}
       register: aether__before_deploy
-
-    - name: Finish or undo an interrupted drain
-      pragmatica.aether.aether_drain:
-        state: settled
-      run_once: true
 
     - name: Release the new version
       pragmatica.aether.aether_deploy:
@@ -67,13 +62,11 @@
         healthy_deadline: "{{ lookup('pragmatica.aether._variable', 'aether_healthy_deadline') }}"
         revert_after: "{{ lookup('pragmatica.aether._variable', 'aether_revert_after') }}"
         auto_revert: "{{ lookup('pragmatica.aether._variable', 'aether_auto_revert') }}"
-        stand_in: "{{ lookup('pragmatica.aether._variable', 'aether_stand_in') }}"
         migration_timeout: "{{ lookup('pragmatica.aether._variable', 'aether_migration_timeout') }}"
         prune: "{{ lookup('pragmatica.aether._variable', 'aether_prune') }}"
         allow_downtime: "{{ lookup('pragmatica.aether._variable', 'aether_allow_downtime') }}"
         allow_unplaceable: "{{ lookup('pragmatica.aether._variable', 'aether_allow_unplaceable') }}"
         allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
-        allow_closed_routes: "{{ lookup('pragmatica.aether._variable', 'aether_allow_closed_routes') }}"
         allow: "{{ lookup('pragmatica.aether._variable', 'aether_deploy_allow') }}"
       run_once: true
       register: aether__release

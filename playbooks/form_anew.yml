@@ -48,9 +48,6 @@
         change: "{{ aether_change }}"
         confirmed_dead: "{{ aether_confirm_dead | default(omit) }}"
         phase: saved
-        allow_even: true
-        allow_small: true
-        allow_large: true
         allow_overload: true
         allow_data_loss: "{{ lookup('pragmatica.aether._variable', 'aether_allow_data_loss') }}"
         key_role: ADMIN

@@ -37,7 +37,7 @@
         name: pragmatica.aether.aether_lock
       vars:
         aether__playbook: restore_state
-        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
+        aether__extra_lock_seconds: 480  # instances may take minutes to start
 
     - name: Discard the saved state
       ansible.builtin.include_role:

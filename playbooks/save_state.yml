@@ -52,7 +52,7 @@
 
     - name: Check that the saved state has the JAR of each slice
       ansible.builtin.assert:
-        that: aether__saved.missing_jars is falsy or aether__saved.api != 'rc4' or 'artifact' in aether__allowed
+        that: aether__saved.missing_jars is falsy or 'artifact' in aether__allowed
         fail_msg: >-
           {{ aether__saved.msg }} Keep your previous backup. To accept this one, add artifact to aether_state_allow. [artifact]
         quiet: true

@@ -19,12 +19,6 @@
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__blueprint: "{{ aether_blueprint | default('', true) }}"
-    aether__is_scheduled: "{{ aether_window | default('') is truthy or aether_pause | default('') is truthy }}"
-    aether__is_graceful: "{{ aether_graceful | default(true) | bool and aether_drain | default('') != 'never' }}"
-    aether__may_restart: "{{ aether__is_graceful and not (aether__is_scheduled or ansible_check_mode) }}"
-    aether__is_stuck: "{{ aether__scaled.failure.kind | default('routes_at_risk') == 'routes_at_risk' }}"
-    aether__member: "{{ aether__scaled.restart | default('') }}"
-    aether__to_restart: "{{ aether__member if aether__may_restart and aether__is_stuck else '' }}"
   tasks:
     - name: Check that a slice or a blueprint is named
       ansible.builtin.assert:
@@ -57,21 +51,25 @@
         name: pragmatica.aether.aether_lock
       vars:
         aether__playbook: scale_slices
-        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
-
-    - name: Finish or undo an interrupted drain
-      pragmatica.aether.aether_drain:
-        state: settled
-      run_once: true
+        aether__extra_lock_seconds: 480  # instances may take minutes to start
 
     - name: Scale the slice or apply the blueprint
-      ansible.builtin.import_tasks: tasks/scale.yml
-
-    - name: Restart members whose routes are forgotten, and continue
-      ansible.builtin.include_tasks: tasks/restart_for_routes.yml
-      loop: "{{ range(5 if aether__to_restart else 1) | list }}"
-      loop_control: {loop_var: aether__restart_number}
-      when: aether__to_restart is truthy
+      pragmatica.aether.aether_blueprint:
+        src: "{{ aether__blueprint or omit }}"
+        artifact: "{{ lookup('pragmatica.aether._variable', 'aether_artifact') }}"
+        instances: "{{ lookup('pragmatica.aether._variable', 'aether_instances') }}"
+        slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
+        prune: "{{ lookup('pragmatica.aether._variable', 'aether_prune') }}"
+        allow_downtime: "{{ lookup('pragmatica.aether._variable', 'aether_allow_downtime') }}"
+        allow_swap: "{{ lookup('pragmatica.aether._variable', 'aether_allow_swap') }}"
+        allow_unplaceable: "{{ lookup('pragmatica.aether._variable', 'aether_allow_unplaceable') }}"
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
+        allow: "{{ lookup('pragmatica.aether._variable', 'aether_deploy_allow') }}"
+        rollback_on_failure: "{{ lookup('pragmatica.aether._variable', 'aether_rollback_on_failure') }}"
+        timeout: "{{ lookup('pragmatica.aether._variable', 'aether_scale_timeout') }}"
+      run_once: true
+      register: aether__scaled
+      failed_when: aether__scaled is failed and aether__scaled.failure is undefined
 
     - name: Fail if the last attempt has failed
       ansible.builtin.fail:

@@ -49,7 +49,6 @@
     aether__is_locked: true
     aether_allow_standby: true
     aether__has_clients: false
-    aether_stand_in: false
     aether_auto_revert: false
 
 - name: Check the target

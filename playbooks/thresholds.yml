@@ -52,14 +52,6 @@
           thresholds: "{{ aether__alerts.document.thresholds or [] }}"
       run_once: true
 
-    - name: Say when Aether evaluates the thresholds
-      ansible.builtin.debug:
-        msg: >-
-          This Aether version evaluates thresholds only while its dashboard is open. For alerts at
-          any time, run the playbook monitoring.
-      run_once: true
-      when: aether__alerts.api == 'v1'
-
     - name: Return the cluster's lock
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock

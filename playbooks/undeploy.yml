@@ -29,7 +29,7 @@
         name: pragmatica.aether.aether_lock
       vars:
         aether__playbook: undeploy
-        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
+        aether__extra_lock_seconds: 480  # instances may take minutes to start
 
     - name: Remove the application
       pragmatica.aether.aether_blueprint:

@@ -7,6 +7,8 @@
 # After an interruption, run the same command again.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
+  vars:
+    aether__playbook: uninstall
 
 - name: Take the cluster's lock
   hosts: "{{ aether_group | default('aether_nodes') }}"
@@ -35,7 +37,7 @@
   vars:
     aether__group: "{{ aether_group | default('aether_nodes') }}"
     aether__members: "{{ groups[aether__group] | default([]) }}"
-    aether__others: "{{ groups.aether_retired | default([]) + groups.aether_monitoring | default([]) }}"
+    aether__others: "{{ groups.aether_monitoring | default([]) }}"
     aether__watching: "{{ aether__others | pragmatica.aether._watching(hostvars | default({}), aether__group) }}"
   tasks:
     # The first host is a member. The others may lack the variables of the cluster.

@@ -8,9 +8,7 @@
 - name: Check that the members are healthy and in sync
   pragmatica.aether.aether_quorum_check:
     members: "{{ aether__ask.members }}"
-    retired: "{{ aether__ask.retired | default(omit) }}"
     endpoints: "{{ aether__ask.endpoints | default(omit) }}"
-    api: "{{ aether__ask.api | default(omit) }}"
     require: "{{ aether__require }}"
     timeout: 60
   run_once: true
@@ -30,9 +28,7 @@
 - name: Restore the state and wait until every slice is active
   pragmatica.aether.aether_state:
     members: "{{ aether__ask.members }}"
-    retired: "{{ aether__ask.retired | default(omit) }}"
     endpoints: "{{ aether__ask.endpoints | default(omit) }}"
-    api: "{{ aether__ask.api | default(omit) }}"
     path: "{{ aether__seen.path }}"
     keep_newer: "{{ aether__choice.host is truthy }}"
     since: "{{ aether__since }}"

@@ -59,8 +59,7 @@
 
 - name: Form the former cluster
   ansible.builtin.include_tasks: bootstrap_previous.yml
-  loop: "{{ range(1, aether__back.tries + 1) | list }}"
-  loop_control: {loop_var: aether__try}
+  when: aether__back.obstacle is falsy
 
 - name: Fail if too few former members have started
   ansible.builtin.fail: *no_way_back

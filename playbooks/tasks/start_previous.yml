@@ -15,9 +15,7 @@
           identity: "{{ aether__back.steps[inventory_hostname].identity or omit }}"
           timeout: "{{ aether_ready_timeout | default(60) }}"
         members: "{{ aether__back.connection.members }}"
-        retired: "{{ aether__back.connection.retired }}"
         endpoints: "{{ aether__back.connection.endpoints | default(omit) }}"
-        api: "{{ aether__back.connection.api }}"
       become: true
   rescue:
     - name: Go on without this member

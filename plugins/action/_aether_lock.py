@@ -18,6 +18,7 @@ from ..plugin_utils.inventory.cluster import refuse_defaults_of_roles
 from ..plugin_utils.inventory.variables import HostVariables, value_of
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
+from ..plugin_utils.run_state import HostResults
 
 
 class ActionModule(ActionBase):
@@ -31,6 +32,8 @@ class ActionModule(ActionBase):
             result = dict(self._execute_module(None, lock, task_vars=task_vars))
             if self._task.run_once:  # else every host gets the Python that was found on this one
                 result.pop("ansible_facts", None)
+            if HostResults(task_vars).playbook == "uninstall":  # it also removes an April build
+                result.get("node", {}).pop("jar_releases", None)
             return result
 
         arguments = dict(self._task.args)

@@ -14,17 +14,17 @@ from ansible.utils.display import Display
 
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.cluster.members.member_step import MemberStep
+from ..module_utils.cluster.members.plan import Step
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import Variables
 from ..plugin_utils.plain import plain
 from ..plugin_utils.report.terminal import fitted
 from ..plugin_utils.run.build_step import (
-    build_plain_restart,
     build_rest_of_step,
+    build_step,
     build_step_of_old_host,
 )
 from ..plugin_utils.run.steps_left import steps_left
-from ..plugin_utils.run.urgent_restart import build_own_part
 from ..plugin_utils.run_state import RunState
 
 
@@ -37,11 +37,9 @@ class ActionModule(ActionBase):
         run = RunState(inventory.hostvars, inventory.here.host)
         if self._task.args.get("unfinished"):
             step = self._unfinished_step(run, inventory.here)
-        elif self._task.args.get("restart"):
-            step = build_plain_restart(run, inventory.here)
         elif run.own.planned_on:
             step = build_step_of_old_host(run, inventory.here)
-            self._say(f"Stopping {step.node} on its old host {run.host}")
+            self._say(f"Stopping {step.planned.node} on its old host {run.host}")
         else:
             step = self._planned_step(run, inventory.here)
         return {"changed": False, "step": plain(step.as_data()) if step else {}}
@@ -49,25 +47,24 @@ class ActionModule(ActionBase):
     def _planned_step(self, run: RunState, variables: Variables) -> MemberStep:
         planned = run.plan.step_of(run.host, int(variables.get("aether_play", 1)))
         if run.own.due and (planned is None or run.steps_left):
-            return MemberStep(node=variables.get("aether_node_id") or run.host, action="")
+            return MemberStep(Step(variables.get("aether_node_id") or run.host, action=""))
         if planned is None:
             message = (
                 f"{run.host} has no step. Run role aether_plan first, and take the hosts of this"
                 " play from the filter pragmatica.aether.planned. Do not use --start-at-task."
             )
             raise AnsibleActionFail(with_code(message, "bad_input"))
-        step = build_own_part(run, planned, variables)
-        is_postponed = step.waits and steps_left(run.hostvars, run.host, step.play)
+        step = build_step(run, planned, variables)
+        is_postponed = "wait" in step.parts and steps_left(run.hostvars, run.host, planned.play)
         if step.shows_number and not is_postponed:
-            verb = "maintain" if step.reboot else step.hook_action
-            verb = verb if step.action else planned.action
-            self._say(f"Starting step {step.number} of {step.count}: {verb} {step.node}")
+            verb = "maintain" if "reboot" in step.parts else step.hook_action
+            self._say(f"Starting step {planned.number} of {planned.count}: {verb} {planned.node}")
         return step
 
     def _unfinished_step(self, run: RunState, variables: Variables) -> MemberStep | None:
         step = build_rest_of_step(run, variables)
         if step:
-            self._say(f"Finishing the step of {step.node} that an earlier run began")
+            self._say(f"Finishing the step of {step.planned.node} that an earlier run began")
         return step
 
     def _say(self, line: str) -> None:

@@ -21,7 +21,6 @@ from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_va
 from ..plugin_utils.render.alert_rules import alert_rules
 from ..plugin_utils.render.exporter_files import exporter_files
 from ..plugin_utils.run.earlier_results import results_of
-from ..plugin_utils.run.keeper_service import shows_state
 from ..plugin_utils.run.locking import lock_verdict
 from ..plugin_utils.run.once_per_task import once_per_task
 from ..plugin_utils.run.rollback import note_for_way_back, way_back
@@ -82,7 +81,6 @@ PRIVATE: tuple[Callable[..., Any], ...] = (
     results_of,
     shared_variables,
     starts_at_once,
-    shows_state,
     steps_left,
     switchover_hosts,
     unchecked,

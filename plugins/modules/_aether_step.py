@@ -11,10 +11,6 @@ short_description: Private - build a host's step from the plan and the inventory
 description:
   - Role C(aether_roll) reads the result. It runs on the controller.
 options:
-  restart:
-    description: Build a restart that changes no file, and needs no plan.
-    type: bool
-    default: false
   unfinished:
     description: Build what an earlier run has left of the host's step, not a step of the plan.
     type: bool

@@ -10,7 +10,7 @@ A result that no task has registered is empty.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
@@ -28,7 +28,6 @@ NO_PLAN: Result = {
     "change": "",
     "members": [],
     "notes": [],
-    "retired": None,
     "steps": [],
 }
 
@@ -45,12 +44,9 @@ class RegisteredPlan:
     since: str = ""
     members: Sequence[str] = ()
     new: Sequence[str] = ()
-    retired: Sequence[str] | None = None
-    moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
     left_down: Sequence[str] = ()
     stays_down: Sequence[str] = ()
-    skips_drains: bool = False
     ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
     remaining: Sequence[str] = ()
@@ -64,7 +60,6 @@ class RegisteredPlan:
     save: bool = False
     copies_jars: bool = True
     slice_instances: object = None
-    counts_first: Mapping[str, int] = field(default_factory=dict)
     counts_last: Mapping[str, int] = field(default_factory=dict)
 
     @cached_property
@@ -79,10 +74,6 @@ class RegisteredPlan:
     def step_of(self, host: str, play: int = 1) -> Step | None:
         """Find the host's step in this play. A host has at most one in each."""
         return next((step for step in self.steps if (step.host, step.play) == (host, play)), None)
-
-    def with_fallback(self) -> RegisteredPlan:
-        """Return the plan with the steps of its fallback."""
-        return replace(self, data={**self.data, "steps": self.data["fallback"], "fallback": []})
 
 
 @dataclass(frozen=True)
@@ -261,17 +252,6 @@ class HostResults:
         data = self._result(variable).get("plan")
         return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
 
-    @property
-    def keeps_room(self) -> bool:
-        """Only the variables of a task have it, while a removal plans again after making room."""
-        return bool(self._variables.get("aether__keeps_room"))
-
-    def first_plan(self, plan: RegisteredPlan) -> RegisteredPlan:
-        """Return the plan with which this one's change began. Mostly that is the same."""
-        first = self.plan("aether__first_plan")
-        is_second = float(self._variables.get("aether__second_plan_at") or 0) == plan.at
-        return first if first and is_second else plan
-
     # --- a user's play with the roles
 
     @property
@@ -339,12 +319,6 @@ class HostResults:
         return self._variables.get("aether__present_hosts") or []
 
     # --- the steps, and the end of a change
-
-    @property
-    def given_up_plan(self) -> float | None:
-        """When the plan was made that falls back, because this host's node could not join first."""
-        planned_at = self._variables.get("aether__given_up_plan")
-        return None if planned_at is None else float(planned_at)
 
     @property
     def has_finished_step(self) -> bool:
@@ -491,7 +465,7 @@ class RunState:
         self.host = host
         self._by_host: dict[str, HostResults] = {}
         self.own = self.of(host)
-        self.plan = self._as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
+        self.plan = self.own.plan() or RegisteredPlan(NO_PLAN)
 
     @classmethod
     def of_newest_plan(cls, hostvars: Any, group: str = "") -> RunState | None:
@@ -503,12 +477,6 @@ class RunState:
         if not plans:
             return None
         return cls(hostvars, max(plans, key=lambda host: plans[host].at))
-
-    def _as_followed(self, plan: RegisteredPlan) -> RegisteredPlan:
-        """Switch to the fallback if the new node that starts first has not got in sync."""
-        if plan.data.get("fallback") and self.of(plan.steps[0].host).given_up_plan == plan.at:
-            return plan.with_fallback()
-        return plan
 
     def of(self, host: str) -> HostResults:
         if host not in self._by_host:  # each time, Ansible merges all variables of the host
@@ -532,7 +500,7 @@ class RunState:
     @property
     def ran_before(self) -> Mapping[str, int]:
         """The slices that the change must leave running. Empty once it has ended."""
-        return {} if self.has_ended else self.own.first_plan(self.plan).ran
+        return {} if self.has_ended else self.plan.ran
 
     @property
     def inspections(self) -> dict[str, Result]:

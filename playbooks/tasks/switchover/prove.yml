@@ -5,7 +5,6 @@
 - name: Scale the slices to aether_slice_instances
   pragmatica.aether.aether_blueprint:
     slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
-    allow_lost_routes: true  # the target has no clients yet, and the task repairs them
   when:
     - aether__is_first_host and 'build' in aether__switchover.stages
     - aether_slice_instances | default('') is truthy

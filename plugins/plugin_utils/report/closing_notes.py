@@ -10,13 +10,11 @@ from collections.abc import Mapping, Sequence
 
 from ansible import constants as C
 
-from ...module_utils.api.node_release import OF_APRIL
 from ...module_utils.api.redaction import without_query
 from ...module_utils.cluster.members.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
 from ...module_utils.operations.step_log import StepLog
 from ..inventory.variables import HostVariables, Variables, as_list
-from ..render.generations import of_inventory
 from ..run_state import RunState
 
 DONE = {"restart": "restarted", "join": "started", "form": "started", "stop": "stopped"}
@@ -81,24 +79,6 @@ def updated_keepers(run: RunState) -> list[str]:
     return [f"Changed: updated the keepers of {', '.join(hosts)}."] if hosts else []
 
 
-def installed_versions(run: RunState, steps: Sequence[Step]) -> str:
-    """Which Aether the JARs of the members are after the steps. Empty if one is unknown."""
-    seen = run.inspections
-    jars = {host: facts.get("jar_releases") or {} for host, facts in seen.items()}
-    known = {checksum: jar for own in jars.values() for checksum, jar in own.items()}
-    running = {host: jars[host].get("current") for host in seen if seen[host].get("active")}
-    for step in steps:
-        host = step.host
-        if step.action == "stop":
-            running.pop(host, None)
-        elif step.release in known:
-            running[host] = known[step.release]
-        elif step.release and run.plan.change != "adopt":  # this run has installed it
-            running[host] = of_inventory(HostVariables(run.hostvars, host), seen.values())
-    names = {jar["name"] if jar else "" for jar in running.values()}
-    return "; ".join(sorted(names)) if all(names) else ""
-
-
 def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[str]:
     """What has changed, and the table of status. The Aether version is named once in a run.
 
@@ -111,13 +91,11 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     if is_paused or not status.get("table"):
         return list(status.get("table") or ())
     done = steps_done(run)
-    version = shown = status["release"]
-    if shown == OF_APRIL.name:  # only their JARs tell them apart
-        version = installed_versions(run, done) or shown
+    version = status["release"]
     preflight = run.own.preflight_findings
     named = {finding["evidence"] for finding in preflight if finding["code"] == "release"}
-    instead = {VERSION_LINE % shown: [] if named == {version} else [VERSION_LINE % version]}
-    table = [new for line in status["table"] for new in instead.get(line, [line])]
+    repeated = VERSION_LINE % version if named == {version} else None
+    table = [line for line in status["table"] if line != repeated]
     if variables.get("ansible_check_mode"):
         return table
     dead = _left_while_down(run, variables) if done else []
@@ -161,8 +139,6 @@ def inventory_to_change(run: RunState, variables: Variables) -> list[str]:
     names = ", ".join(host for host, node in ids.items() if node in removed)
     if not names:
         return []
-    if removed.intersection(run.plan.retired or ()):
-        return [f"Now move {names} from {group} to aether_retired in the inventory."]
     return [f"Now take {names} out of {group} in the inventory."]
 
 

@@ -11,7 +11,7 @@ from ..run_state import RegisteredPlan
 
 
 def rollback_lines(plan: RegisteredPlan, inventory: Inventory) -> list[str]:
-    """Name the command. Only a full restart leads from 1.0.0-rc4 back to an April build."""
+    """Name the command. Empty if the run has not changed the Aether build."""
     if not plan.previous_release or inventory.variable("ansible_check_mode"):
         return []
     playbook = f"pragmatica.aether.{'full_restart' if plan.anew else 'upgrade'}"

@@ -36,11 +36,8 @@ def demand_after(run: RunState, later_hosts: Collection[str]) -> Demand:
         done.append(step)
     pending = plan.steps[len(done) :]
     healthy = set(run.own.healthy_in_plan)
-    changes_peers = plan.change in ("add", "remove")
-    # Where the API shows no peer lists, only aether_node knows whom each member has to see.
-    has_hidden_lists = changes_peers and any(step.disk_lists for step in pending)
     lacks_majority = not healthy or any(step.action == "form" for step in plan.steps)
-    if has_hidden_lists or (lacks_majority and pending):
+    if lacks_majority and pending:
         return Demand()
     stopped = {step.node for step in done if step.action == "stop"}
     started = {step.node for step in done if step.action != "stop"}

@@ -50,15 +50,6 @@ class Gates:
     # --- the step of one member
 
     @property
-    def required_drain_failed(self) -> bool:
-        return self._step.requires_drain and self._has_failed("aether__drained")
-
-    @property
-    def falls_back(self) -> bool:
-        """Whether the new node that was to join first has not got in sync."""
-        return self._step.has_short_list and bool(self._result("aether__changed")["falls_back"])
-
-    @property
     def graceful_step_failed(self) -> bool:
         has_finished = self.variables.get("aether__finished") == self._step.built_at
         return self._step.graceful is not None and not has_finished
@@ -109,12 +100,6 @@ class Gates:
         if not self._has_state or self._is_dry_run or self.variables["aether__is_in_use"]:
             return False
         return bool(value_of("aether_go_back", self.variables))
-
-    @property
-    def forms_previous_cluster(self) -> bool:
-        is_first_try = self.variables["aether__try"] == 1
-        is_needed = is_first_try or self._has_failed("aether__has_majority")
-        return is_needed and not self.variables["aether__back"]["obstacle"]
 
     @property
     def purges_host(self) -> bool:

@@ -6,128 +6,143 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 
+from ...module_utils.cluster.members.plan import Step
 from ..hosts.former_ports import former_ports
 from ..hosts.inventory_jar import jar_problem
 from ..inventory.cluster import Inventory, cluster_name, members_of
-from ..inventory.graceful import is_graceful
 from ..inventory.monitoring import MONITORING, watching
-from ..inventory.variables import Variables, value_of
+from ..inventory.variables import HostVariables, Variables, value_of
 from ..run_state import HostResults, RegisteredPlan, RunState
-from .steps_left import is_open
+from .build_step import has_graceful_steps
+
+# The parts of the preparation, in the order in which the role does them.
+PARTS = (
+    # Once the hosts are inspected
+    "further_checks",  # of hooks, maintenance and exporters
+    "fence",  # the member to replace is on aether_old_host
+    # Once the change is planned
+    "check_new_hosts",
+    "prepare_cluster",  # any of the next four, or JARs to copy
+    "databases",
+    "confirm",  # or save the state
+    "update_keeper",
+    "finish_step",  # one that an earlier run began
+    "prepare_host",  # any of the rest
+    "install",  # the JAR that the variables name
+    "further_preparation",  # more than the installation
+    "nftables",
+    "needrestart",
+    "hand_over",  # the old node gets a step of its own
+)
 
 
 @dataclass(frozen=True)
 class HostPlan:
     """The role reads it as ``aether__host_plan``, and builds it again when it knows more."""
 
-    # Once the hosts are inspected
+    parts: Sequence[str]  # some of PARTS
     cluster: str
     hook_files: Sequence[str]  # the user's tasks that this change runs
     exporters: Sequence[str]  # hosts whose exporters may use a key of the members
-    has_further_checks: bool
-    ends_drains: bool  # those of an interrupted run
-    fences: bool  # the member to replace is on aether_old_host
     confirmed_dead: str
-
-    # Once the old host is inspected
-    hands_over: bool  # the old node gets a step of its own
-
-    # Once the change is planned
-    checks_new_hosts: bool
-    prepares_cluster: bool  # whether the task files of these names may have work
-    prepares_host: bool
     confirmation: str  # what the user must type; empty if the change needs none
-    saves_or_asks: bool
-    lowers_counts: bool
-    updates_keeper: bool
-    finishes_step: bool  # one that an earlier run began
-    acts_before_steps: bool  # either of these two
-    starts_node: bool
     release_from: str  # the member's host with a release that this one lacks
     release: str
-    takes_over: bool  # a node that was installed by hand
-    installs: bool  # the JAR that the variables name
-    prepares_for_build: str  # the members' build, which starts here although that JAR is unusable
-    needs_certificates: bool
-    installs_nftables: bool
-    has_node: bool  # one runs or starts here
-    has_further_preparation: bool  # more than the installation
+    prepares_for_build: str  # the members' build, which starts here if the named JAR is unusable
     new_hosts: Sequence[str]  # of new members, and of the successor of one that is replaced
 
 
 def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     """``reaches_old_host``: whether a later play of this run has that host."""
     variables = inventory.here
-    results = HostResults(variables.data)
     run = RunState(inventory.hostvars, variables.host)
-    plan = run.plan
-    state = results.state
-    change = variables["aether_change"]
     replaced = value_of("aether_replace", variables)
-    cluster = cluster_name(variables)
-    hook_files = _hook_files(variables, results.is_rolling_reboot)
-    has_keys = bool(variables.get("aether_api_keys"))
-    exporters = _exporters(inventory) if has_keys else []
-    runs_own_tasks = bool(hook_files) or results.is_rolling_reboot
-    fences = change == "replace" and bool(variables.get("aether_old_host"))
-    confirmation = _confirmation(plan, variables, cluster)
-    asks = bool(confirmation) and not value_of("aether_yes", variables)
-    changes_port = bool(plan.steps and former_ports(inventory, inventory.hosts))
-    needs_keepers = has_keys or changes_port or (is_graceful(variables) and not plan.skips_drains)
-    own_steps = [step for step in plan.steps if step.host == variables.host]
-    starts_node = any(step.action != "stop" for step in own_steps)
-    copying = next((step for step in own_steps if step.release_from), None)
-    installs = starts_node and change != "adopt"
-    lacks_jar = installs and bool(jar_problem(variables))
-    brings_jar = bool(results.verified_release) and not variables.get("aether_release")
-    starting_builds = (step.release for step in own_steps if step.release)
-    members_build = next(starting_builds, "") if lacks_jar else ""
-    # In check mode a new host gets neither the folder nor the library for its key.
-    stays_bare = variables.get("ansible_check_mode") and not state.peers
-    is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
-    updates_keeper = needs_keepers and (state.active or is_serial) and _stops_one_at_a_time(plan)
-    changes_cluster = bool(plan.steps or plan.counts_first) or plan.anew or plan.save
-    has_needrestart = any(path.startswith("/etc/needrestart/") for path in state.paths)
-    hands_over = fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced)
-    takes_over = starts_node and change == "adopt" and variables.host in results.adopted_nodes
-    has_own_ca = bool(variables.get("aether_tls") and variables.get("aether_tls_own_ca"))
-    needs_certificates = starts_node and has_own_ca and not stays_bare
-    lacks_nft = value_of("aether_firewall", variables) and state.firewall.get("has_nft") is False
-    installs_nftables = lacks_nft and bool(state.active or state.peers or starts_node)
-    further_work = (takes_over, needs_certificates, copying, not has_needrestart, hands_over)
-    return HostPlan(
-        cluster=cluster,
-        hook_files=hook_files,
-        exporters=exporters,
-        has_further_checks=change == "adopt" or runs_own_tasks or bool(exporters),
-        ends_drains=change != "full_restart" and not results.keeps_room,
-        fences=fences,
+    fences = variables["aether_change"] == "replace" and bool(variables.get("aether_old_host"))
+    starts = _own_starts(run)
+    copying = next((start for start in starts if start.release_from), Step("", ""))
+    builds = [start.release for start in starts if start.release]
+    host_plan = HostPlan(
+        parts=(),
+        cluster=cluster_name(variables),
+        hook_files=_hook_files(variables, HostResults(variables.data).is_rolling_reboot),
+        exporters=_exporters(inventory) if variables.get("aether_api_keys") else [],
         confirmed_dead=replaced if fences else value_of("aether_confirm_dead", variables),
-        hands_over=hands_over,
-        checks_new_hosts=bool(plan.new) and not fences,
-        prepares_cluster=changes_cluster or plan.copies_jars or bool(state.unfinished_step),
-        prepares_host=bool(own_steps) or fences or installs_nftables or not has_needrestart,
-        confirmation=confirmation,
-        saves_or_asks=plan.anew or plan.save or asks,
-        lowers_counts=bool(plan.counts_first) and is_open(variables),
-        updates_keeper=updates_keeper,
-        finishes_step=bool(state.unfinished_step),
-        acts_before_steps=bool(updates_keeper or state.unfinished_step),
-        starts_node=starts_node,
-        release_from=copying.release_from if copying else "",
-        release=copying.release if copying else "",
-        takes_over=takes_over,
-        installs=installs and brings_jar and not lacks_jar,
-        prepares_for_build=members_build,
-        needs_certificates=needs_certificates,
-        installs_nftables=installs_nftables,
-        has_node=state.active or starts_node,
-        has_further_preparation=any(further_work) or bool(members_build) or installs_nftables,
-        new_hosts=_hosts_of(inventory, [*plan.new, replaced]) if fences else [],
+        confirmation=_confirmation(run.plan, variables, cluster_name(variables)),
+        release_from=copying.release_from,
+        release=copying.release,
+        prepares_for_build=builds[0] if builds and jar_problem(variables) else "",
+        new_hosts=_hosts_of(inventory, [*run.plan.new, replaced]) if fences else [],
     )
+    hands_over = fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced)
+    is_due = {
+        **_parts_for_cluster(inventory, run, host_plan, fences),
+        **_parts_for_host(variables, run, host_plan, fences, hands_over),
+    }
+    return replace(host_plan, parts=[part for part in PARTS if is_due[part]])
+
+
+def _parts_for_cluster(
+    inventory: Inventory, run: RunState, host_plan: HostPlan, fences: bool
+) -> Mapping[str, object]:
+    variables = inventory.here
+    results = HostResults(variables.data)
+    plan = run.plan
+    checks_new_hosts = bool(plan.new) and not fences
+    asks = host_plan.confirmation and not value_of("aether_yes", variables)
+    changes_cluster = plan.steps or plan.anew or plan.save
+    return {
+        "further_checks": host_plan.hook_files or host_plan.exporters or results.is_rolling_reboot,
+        "fence": fences,
+        "check_new_hosts": checks_new_hosts,
+        "prepare_cluster": changes_cluster or plan.copies_jars or results.state.unfinished_step,
+        "databases": _own_starts(run) and not checks_new_hosts,
+        "confirm": plan.anew or plan.save or asks,
+        "update_keeper": _updates_keeper(inventory, run, results.state.active),
+        "finish_step": results.state.unfinished_step,
+    }
+
+
+def _parts_for_host(
+    variables: HostVariables, run: RunState, host_plan: HostPlan, fences: bool, hands_over: bool
+) -> Mapping[str, object]:
+    results = HostResults(variables.data)
+    state = results.state
+    starts_node = bool(_own_starts(run))
+    has_step = any(step.host == run.host for step in run.plan.steps)
+    brings_jar = results.verified_release and not variables.get("aether_release")
+    lacks_needrestart = not any(path.startswith("/etc/needrestart/") for path in state.paths)
+    lacks_nft = value_of("aether_firewall", variables) and state.firewall.get("has_nft") is False
+    installs_nftables = lacks_nft and (state.active or state.peers or starts_node)
+    gets_build = host_plan.release_from or host_plan.prepares_for_build
+    return {
+        "prepare_host": has_step or fences or installs_nftables or lacks_needrestart,
+        "install": starts_node and brings_jar and not jar_problem(variables),
+        "further_preparation": gets_build or installs_nftables or lacks_needrestart or hands_over,
+        "nftables": installs_nftables,
+        "needrestart": state.active or starts_node,
+        "hand_over": hands_over,
+    }
+
+
+def _own_starts(run: RunState) -> list[Step]:
+    own_steps = (step for step in run.plan.steps if step.host == run.host)
+    return [step for step in own_steps if step.action != "stop"]
+
+
+def _updates_keeper(inventory: Inventory, run: RunState, is_active: bool) -> bool:
+    """Tell whether steps that stop one member at a time depend on current keepers."""
+    variables = inventory.here
+    plan = run.plan
+    stops = any(step.action in ("restart", "stop") for step in plan.steps)
+    is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
+    if plan.anew or not stops or not (is_active or is_serial):
+        return False
+    if variables.get("aether_api_keys") or has_graceful_steps(run, variables):
+        return True
+    return bool(former_ports(inventory, inventory.hosts))
 
 
 def _hook_files(variables: Variables, reboots: bool) -> list[str]:
@@ -160,9 +175,3 @@ def _confirmation(plan: RegisteredPlan, variables: Variables, cluster: str) -> s
     # The play site forms anew only where nothing runs.
     has_downtime = plan.anew and plan.change != "start"
     return cluster if has_downtime else ""
-
-
-def _stops_one_at_a_time(plan: RegisteredPlan) -> bool:
-    """Only of members that the collection has installed."""
-    stops = any(step.action in ("restart", "stop") for step in plan.steps)
-    return stops and not plan.anew and plan.change != "adopt"

@@ -22,7 +22,7 @@ PLAYBOOKS = {
     "replace": "replace_node",
     "restart": "rolling_restart",
 }
-NEVER_ROLLED = ("replace", "full_restart", "adopt")
+NEVER_ROLLED = ("replace", "full_restart")
 TWO_PLAYS = """
 - hosts: {group}
   become: true
@@ -132,7 +132,7 @@ def _needs_playbook(change: str, reason: str, inventory: Inventory) -> str:
 
 def _has_late_hook(hosts: Sequence[str], run: RunState) -> bool:
     """Tell whether a member would stop while a later one still waits for its after-hook."""
-    first = next((step for step in run.plan.steps if step.drain), None)
+    first = next((step for step in run.plan.steps if step.action in ("restart", "stop")), None)
     later = hosts[hosts.index(first.host) + 1 :] if first and first.host in hosts else ()
     notes = (UnfinishedStep.from_line(run.of(host).state.unfinished_step) for host in later)
     return any(AFTER_HOOK in note.parts for note in notes)

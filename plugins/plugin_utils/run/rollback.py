@@ -18,25 +18,20 @@ from typing import Any
 
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.cluster.members.rollback import Former, plan_rollback
-from ...module_utils.generations.nodes import NODES
+from ...module_utils.host.config.rc4_node import Node
+from ..hosts.installed_ids import with_names
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables
 from ..plain import plain
-from ..render.generations import with_names
 from ..render.node_files import NodeFiles
 from ..run_state import RunState
 from .build_step import build_step
-
-# The first writes of a new cluster may hang for good (docs/product.md 2). It has no state yet, so
-# forming it once more loses nothing.
-TRIES = 3
 
 
 def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
     """See plugins/filter/_note_for_way_back.yml."""
     run = RunState(hostvars, host)
     variables = HostVariables(hostvars, host)
-    api = run.plan.api
     node = member_of(variables)["id"]
     seen = with_names(run.own.inspection, run.inspections.values())
     entries = seen["peers"]
@@ -48,7 +43,7 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
         node=node,
         entries=tuple(entries) if is_member and not seen["fenced"] else (),
         endpoint=next(e for e in endpoints if e.startswith(node + "=")),
-        api=api,
+        api="rc4",
         release=seen["release"],
         enabled=seen["enabled"],
         at=time.time(),
@@ -86,7 +81,6 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     down = "The cluster has been down for %.0f s." % (time.time() - since)
     found: dict[str, Any] = {
         "steps": {},
-        "tries": 1,
         "since": since,
         "down": down if since else "The cluster is down.",
     }
@@ -94,23 +88,21 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     left_out = [run.of(host).rollback_failure for host in hosts if host not in usable]
     try:
         steps = plan_rollback(noted, usable)
-        steps = NODES[noted[steps[0].host].api].once_more(steps, _used_ids(run))
+        steps = Node().once_more(steps, _used_ids(run))
     except AetherError as error:
         return {**found, "obstacle": " ".join([*left_out, error.message])}
     members, formers = [step.node for step in steps], [noted[step.host] for step in steps]
     endpoints = [former.endpoint for former in formers]
     own = [member_of(HostVariables(hostvars, step.host))["endpoint"] for step in steps]
-    missing = [node for node in steps[0].peers if node not in members]
     lost = [host for host in run.plan.everyone if host not in usable]
     text = "The previous Aether build (%s) and configuration are back on %s."
     text %= (", ".join(sorted({former.release for former in formers})), ", ".join(members))
     if lost:
         text += " %s failed or is unreachable, and may have the new ones." % ", ".join(lost)
-    connection = {"members": members, "retired": missing, "api": formers[0].api}
+    connection = {"members": members}
     return {
         **found,
         "obstacle": "",
-        "tries": 1 if any(step.node_id for step in steps) else TRIES,  # an id starts once
         "steps": {step.host: step.as_data() for step in steps},
         # A task with endpoints of its own cannot copy JARs between the hosts.
         "connection": connection if endpoints == own else {**connection, "endpoints": endpoints},

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How the play verify ends a run: whom it asks, what it repairs, and what it says."""
+"""How the play verify ends a run: whom it asks, what it waits for, and what it says."""
 
 from __future__ import annotations
 
@@ -13,19 +13,16 @@ from dataclasses import dataclass
 from ansible import constants as C
 
 from ...module_utils.basics.errors import with_code
-from ...module_utils.basics.release import RC4
 from ...module_utils.cluster.applications.placement import vanished
 from ...module_utils.cluster.members.refusals import ASK_STATUS, found
 from ...module_utils.cluster.report import short
-from ...module_utils.operations.repair_log import RepairLog
 from ...module_utils.operations.step_log import StepLog
-from ..inventory.graceful import is_graceful
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import HostResults, RunState
 from .state_choice import NO_LOSS, LostStates
 
-SETTLE_TIMEOUT = 30  # seconds; it takes 20 to know that an entry is old
+SETTLE_TIMEOUT = 30  # seconds
 WATCH = (
     "Prometheus follows this change by itself. Once the inventory lists the present members, run"
     " pragmatica.aether.monitoring, so that the exporter also finds them after a restart."
@@ -38,35 +35,24 @@ class RunEnd:
     """The play reads it as ``aether__run_end``, and builds it again when it knows more."""
 
     # From the plan. A member that was removed is still in the inventory.
-    is_planned: bool  # then the run has the lock, and may repair
+    is_planned: bool  # then the run has the lock, and may restart members
     members: Sequence[str]  # empty: those of the inventory
     awaits_members: bool  # not if a dry run has left out the steps
-    retired: Sequence[str]
-    moved: Sequence[str]
     require: str
     settle_timeout: int
-    ends_drains: bool
-    restores_counts_first: bool  # before the cluster is complete
     may_restart: bool  # else a member that only a restart helps fails the run
     sets_counts: bool  # and makes them minimums
-    slice_instances: object  # None without aether_slice_instances
-    has_shrunk: bool
     keeper_port: int  # 0: no keeper is asked
 
     # Once the quorum is checked
     stuck: Sequence[str]  # members that only a restart helps
-    graceful_restarts: Sequence[str]  # those of them that restart next, outside the load balancer
-    plain_restarts: Sequence[str]
-    delegated_restarts: Sequence[str]  # those that may restart from the batch of another host
-    restart_rounds: Sequence[int]  # how many follow each; Ansible is slow to skip an empty loop
     status_timeout: int
 
     # Once the status is read
-    repairs_routes: bool
+    awaits_routes: bool
     msg: str  # about what is lost or unfinished, with its code. Then the run fails
     has_enough_instances: bool
     unsettled: Sequence[str]
-    repairs: Sequence[str]
     closing_lines: Sequence[str]
 
 
@@ -75,15 +61,9 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
     is_dry_run = bool(variables.get("ansible_check_mode")) and run.is_planned
     health = run.own.health
     status = run.own.status
-    restart = (health.get("failure") or health).get("restart") or []
-    stuck = restart if run.is_planned else []
-    ends_drains = bool(run.plan.steps) and not is_dry_run
-    # In a cluster that is not complete, no other member may be ready to take the traffic.
-    restarts_gracefully = is_graceful(variables) and "failure" not in health
-    has_hooks = any(variables.get(f"aether_{when}_member") for when in ("before", "after"))
+    stuck = (health.get("failure") or {}).get("restart") or []
     routes = status.get("routes") or {}
-    problems = routes.get("problems") or []
-    lost_routes = [] if is_dry_run else problems
+    lost_routes = [] if is_dry_run else routes.get("problems") or []
     # The steps that are still to come may close them.
     is_unfinished = run.is_planned and (is_dry_run or run.steps_left)
     open_routes = [] if is_unfinished else routes.get("open") or []
@@ -101,28 +81,17 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         is_planned=run.is_planned,
         members=members_at_end(run),
         awaits_members=not is_dry_run,
-        retired=run.plan.retired or [],
-        moved=run.plan.moved,
         require=requirement(run),
         settle_timeout=patience if run.is_planned else 0,
-        ends_drains=ends_drains,
-        restores_counts_first=ends_drains and is_graceful(variables) and not run.plan.skips_drains,
         may_restart=run.is_planned and not HostResults(variables).is_last_restart,
         sets_counts=sets_counts(run, is_dry_run),
-        slice_instances=run.plan.slice_instances,
-        has_shrunk=run.plan.change == "remove",
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
-        stuck=stuck,
-        graceful_restarts=stuck[:1] if restarts_gracefully else [],
-        plain_restarts=[] if restarts_gracefully else stuck,
-        delegated_restarts=[] if restarts_gracefully and has_hooks else stuck,
-        restart_rounds=[4, 3, 2, 1, 0] if stuck else [0],
+        stuck=stuck if run.is_planned else [],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
-        repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
+        awaits_routes=run.is_planned and bool(lost_routes),
         msg=incomplete or _exposure(open_routes) or _loss(run, lost, lost_routes),
         has_enough_instances=has_minimum and not gone,
-        unsettled=[*gone, *status.get("unsettled", ())],
-        repairs=repairs(run),
+        unsettled=[*gone, *status.get("unsettled", ()), *step_warnings(run)],
         closing_lines=[*table, *last_notes(run, variables), *lost.lines, *warning],
     )
 
@@ -152,7 +121,7 @@ def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:
     elif lost_routes:
         lines = [
             "Requests or messages do not reach every slice:",
-            *(f"- {sentence}" for sentence in (*lost_routes, *repairs(run))),
+            *(f"- {sentence}" for sentence in (*lost_routes, *step_warnings(run))),
             with_code(ASK_STATUS, "lost_routes"),
         ]
     elif not run.is_planned and (unfinished := run.own.status.get("unfinished_deployments")):
@@ -169,10 +138,10 @@ def members_at_end(run: RunState) -> list[str]:
 
 
 def sets_counts(run: RunState, is_dry_run: bool) -> bool:
-    """Tell whether counts are due. Not before all steps are done: their drains need the room."""
-    has_counts = run.plan.slice_instances or run.plan.counts_first or run.plan.counts_last
-    # On 1.0.0-rc4, the autoscaler may raise a count beyond the remaining members after the plan.
-    may_be_too_high = run.plan.change == "remove" and run.plan.generation == RC4
+    """Tell whether counts are due. Not before all steps are done."""
+    has_counts = run.plan.slice_instances or run.plan.counts_last
+    # The autoscaler may raise a count beyond the remaining members after the plan.
+    may_be_too_high = run.plan.change == "remove"
     has_steps_left = run.steps_left or (is_dry_run and run.plan.steps)
     return bool(has_counts or may_be_too_high) and not (has_steps_left or run.has_ended)
 
@@ -235,13 +204,9 @@ def monitoring_notes(run: RunState, variables: Variables) -> list[str]:
     return [WATCH] if is_watched and is_done else []
 
 
-def repairs(run: RunState) -> list[str]:
-    """Say when requests or messages may have been lost: at a stop, or until a repair."""
-    if not run.is_planned:
-        return []
-    since = run.own.first_plan(run.plan).at
-    folder = C.DEFAULT_LOCAL_TMP
-    return [*StepLog(folder).warnings(since), *RepairLog(folder).sentences(since)]
+def step_warnings(run: RunState) -> list[str]:
+    """Repeat what the steps have warned of."""
+    return StepLog(C.DEFAULT_LOCAL_TMP).warnings(run.plan.at) if run.is_planned else []
 
 
 def last_notes(run: RunState, variables: Variables) -> list[str]:
@@ -252,6 +217,6 @@ def last_notes(run: RunState, variables: Variables) -> list[str]:
         *left_to_do(run),
         *closing_notes(run, variables),
         *smaller_slices(run),
-        *repairs(run),
+        *step_warnings(run),
         *monitoring_notes(run, variables),
     ]

@@ -10,7 +10,6 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.members.plan import Step
-from ...module_utils.generations.nodes import NODES, api_of
 from ..inventory.variables import HostVariables, Variables
 from ..inventory.window import window
 from ..run_state import RegisteredPlan, RunState
@@ -25,7 +24,7 @@ def needs_window(step: Step, change: str) -> bool:
     """Whether the step may do harm. A member that is down helps when it starts at any time."""
     if change == "full_restart" or step.action == "form" or step.all_stopped:
         return False
-    if step.seats and len(step.peers) == step.seats and step.action == "join":
+    if len(step.peers) == step.seats and step.action == "join":
         return False  # it completes a pair, and until then no dead seat heals
     if change == "start" and step.action == "stop" and step.node not in step.running:
         return False  # it hangs
@@ -111,8 +110,6 @@ def starts_at_once(hostvars: Any) -> list[int]:
 
 def founding_hosts(plan: RegisteredPlan) -> list[str]:
     """List the hosts whose nodes form a cluster only when all of them run."""
-    if NODES[api_of(plan.generation, plan.api)].FORMS_IN_TURN:
-        return []
     return [step.host for step in plan.steps if step.action == "form"]
 
 

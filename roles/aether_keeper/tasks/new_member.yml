@@ -5,6 +5,3 @@
 # For role aether_roll. The other keepers learn of the member after the last step.
 - name: Start the keeper, which answers the load balancer
   pragmatica.aether._aether_keeper:
-    peers: "{{ [] if aether__member_step.seats else aether__known }}"  # with seats: all, so it does not restart
-  vars:
-    aether__known: "{{ aether__member_step.peers + aether__member_step.running }}"  # a short peer list lacks the leader

@@ -5,7 +5,7 @@
 # A keeper restarts its node. The next task compares its id. A plan has looked already.
 - name: Refuse a node that the collection has not installed
   pragmatica.aether._aether_host_info:
-    refuse_foreign: "{{ aether_keeper | bool and [aether_api | default('auto')] | pragmatica.aether._shows_state }}"
+    refuse_foreign: "{{ aether_keeper | bool }}"
   vars: {aether__if_reachable: true}
   register: aether__keeper_look
   when: aether__earlier.inspected | length == 0

@@ -13,7 +13,7 @@
 
 - name: Prepare the host
   ansible.builtin.include_tasks: prepare_host.yml
-  when: aether__host_plan.prepares_host
+  when: "'prepare_host' in aether__host_plan.parts"
 
 - name: Close the ports to strangers
   ansible.builtin.import_tasks: firewall.yml

@@ -9,10 +9,10 @@
     tasks_from: update.yml
   vars:
     aether__other_batches: "{{ aether__own_play.others | default([]) }}"
-  when: aether__host_plan.updates_keeper
+  when: "'update_keeper' in aether__host_plan.parts"
 
 - name: Finish the step that an earlier run began
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_roll
     tasks_from: finish.yml
-  when: aether__host_plan.finishes_step
+  when: "'finish_step' in aether__host_plan.parts"

@@ -12,11 +12,6 @@
   vars:
     aether__answer: "{{ aether__host_plan.confirmation }}"
 
-# Before the state is saved, so that a cluster which forms anew gets the lower counts.
-- name: Scale the slices down for the members that stay
-  ansible.builtin.include_tasks: lower_counts.yml
-  when: aether__host_plan.lowers_counts
-
 - name: Save the state on the controller and the hosts
   when: aether__plan.plan.save
   block:

@@ -7,4 +7,4 @@
   pragmatica.aether.aether_database_info:
     config_dir: "{{ aether_config_dir }}"
     on_errors: "{{ 'warn' if 'database' in aether_preflight_accept | default([]) else 'fail' }}"
-  when: aether__host_plan.starts_node and not aether__host_plan.checks_new_hosts
+  when: "'databases' in aether__host_plan.parts"

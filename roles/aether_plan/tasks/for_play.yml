@@ -25,13 +25,13 @@
 
     - name: Prepare the cluster
       ansible.builtin.include_tasks: prepare_cluster.yml
-      when: aether__host_plan.prepares_cluster
+      when: "'prepare_cluster' in aether__host_plan.parts"
 
     - name: Keep the lock for your tasks, although nothing changes
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_lock
         tasks_from: begin.yml
-      when: not aether__host_plan.prepares_cluster
+      when: "'prepare_cluster' not in aether__host_plan.parts"
 
 - name: Give the plan to the hosts that have not had their turn
   ansible.builtin.set_fact:

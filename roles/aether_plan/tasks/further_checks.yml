@@ -2,10 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Read the nodes that were installed by hand
-  ansible.builtin.include_tasks: adopt.yml
-  when: aether_change == 'adopt'
-
 - name: Check the hooks and the maintenance tasks
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_hooks

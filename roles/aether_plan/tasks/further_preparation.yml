@@ -2,10 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Prepare a node that was installed by hand
-  ansible.builtin.include_tasks: take_over.yml
-  when: aether__host_plan.takes_over
-
 - name: Install Java, the user and the folders without the inventory's JAR
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_install
@@ -19,13 +15,7 @@
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_install
     tasks_from: nftables.yml
-  when: aether__host_plan.installs_nftables
-
-- name: Prepare the certificates where a node starts
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_tls
-    tasks_from: certificates.yml
-  when: aether__host_plan.needs_certificates
+  when: "'nftables' in aether__host_plan.parts"
 
 - name: Copy the release that the members run
   ansible.builtin.include_tasks: copy_release.yml
@@ -35,8 +25,8 @@
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_install
     tasks_from: needrestart.yml
-  when: aether__host_plan.has_node
+  when: "'needrestart' in aether__host_plan.parts"
 
 - name: Prepare the step of the old host
   ansible.builtin.include_tasks: hand_over.yml
-  when: aether__host_plan.hands_over
+  when: "'hand_over' in aether__host_plan.parts"

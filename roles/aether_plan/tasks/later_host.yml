@@ -30,4 +30,4 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_roll
         tasks_from: finish.yml
-      when: aether__host_plan.finishes_step
+      when: "'finish_step' in aether__host_plan.parts"

@@ -7,30 +7,23 @@
 - name: Find out what the plan needs
   ansible.builtin.import_tasks: host_plan.yml
 
-- name: Check adopted nodes, hooks and exporters
+- name: Check hooks and exporters
   ansible.builtin.include_tasks: further_checks.yml
-  when: aether__host_plan.has_further_checks
-
-- name: Finish or undo an interrupted drain
-  pragmatica.aether.aether_drain:
-    state: settled
-  run_once: true
-  when: aether__host_plan.ends_drains
+  when: "'further_checks' in aether__host_plan.parts"
 
 - name: Prepare a full restart or a replacement
   ansible.builtin.include_tasks:
-    file: "{{ 'replace' if aether__host_plan.fences else 'state' }}.yml"
-  when: aether__host_plan.fences or aether_change == 'full_restart'
+    file: "{{ 'replace' if 'fence' in aether__host_plan.parts else 'state' }}.yml"
+  when: "'fence' in aether__host_plan.parts or aether_change == 'full_restart'"
 
 - name: Plan the change
   pragmatica.aether._aether_plan_info:
     change: "{{ aether__change }}"
     differing: "{{ aether__own_play.differing | default([]) }}"
     order: "{{ aether__own_play.order | default([]) }}"
-    new_node_first: "{{ aether__own_play is falsy }}"
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
-    to_fence: "{{ aether__host_plan.hands_over or (aether__host_plan.fences and ansible_check_mode) }}"
+    to_fence: "{{ ('fence' if ansible_check_mode else 'hand_over') in aether__host_plan.parts }}"
     trial_seconds: "{{ lookup('pragmatica.aether._variable', 'aether_trial_seconds', default=aether__usual_trial) }}"
     phase: "{{ aether__seen.phase | default('') }}"
     state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
@@ -38,14 +31,10 @@
     on_refusal: report  # until the new hosts are checked, too
     remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
     remove_dead: "{{ lookup('pragmatica.aether._variable', 'aether_remove_dead') }}"
-    keep_lists: "{{ lookup('pragmatica.aether._variable', 'aether_keep_lists') }}"
     purge: "{{ lookup('pragmatica.aether._variable', 'aether_purge') }}"
     replace: "{{ lookup('pragmatica.aether._variable', 'aether_replace') }}"
     since: "{{ lookup('pragmatica.aether._variable', 'aether_since') }}"
     recover: "{{ lookup('pragmatica.aether._variable', 'aether_recover') }}"
-    allow_even: "{{ lookup('pragmatica.aether._variable', 'aether_allow_even') }}"
-    allow_small: "{{ lookup('pragmatica.aether._variable', 'aether_allow_small') }}"
-    allow_large: "{{ lookup('pragmatica.aether._variable', 'aether_allow_large') }}"
     allow_data_loss: "{{ lookup('pragmatica.aether._variable', 'aether_allow_data_loss') }}"
     allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
     slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__scales else omit }}"
@@ -70,7 +59,7 @@
 
 - name: Check the new hosts
   ansible.builtin.include_tasks: new_hosts.yml
-  when: aether__host_plan.checks_new_hosts
+  when: "'check_new_hosts' in aether__host_plan.parts"
 
 - name: Show or refuse the plan
   ansible.builtin.assert:

@@ -8,7 +8,7 @@
 
 - name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
-  when: aether__host_plan.saves_or_asks or aether__host_plan.lowers_counts
+  when: "'confirm' in aether__host_plan.parts"
 
 # On every host: the play changes them one by one, and until its end another run must find the lock on a majority.
 - name: Renew the cluster's lock
@@ -19,7 +19,7 @@
 
 - name: Update the keepers, and finish an earlier step
   ansible.builtin.include_tasks: before_steps.yml
-  when: aether__host_plan.acts_before_steps
+  when: "'update_keeper' in aether__host_plan.parts or 'finish_step' in aether__host_plan.parts"
 
 - name: Copy missing JARs of slices
   pragmatica.aether._aether_slice_jars:

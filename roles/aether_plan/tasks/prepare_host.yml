@@ -7,13 +7,13 @@
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_install
     tasks_from: install.yml
-  when: aether__host_plan.installs
+  when: "'install' in aether__host_plan.parts"
 
-- name: Prepare certificates, an adoption or a replacement
+- name: Prepare the host beyond the installation
   ansible.builtin.include_tasks: further_preparation.yml
-  when: aether__host_plan.has_further_preparation
+  when: "'further_preparation' in aether__host_plan.parts"
 
-# Only for 1.0.0-rc4. An adapter that does not fit the JAR shows here, before any node stops.
+# An adapter that does not fit the JAR shows here, before any node stops.
 - name: Compile the admission adapter, and admit the new members
   pragmatica.aether._aether_admission:
     phase: before_steps

@@ -36,16 +36,6 @@
 - name: Find out whether the old node gets a step
   ansible.builtin.import_tasks: host_plan.yml
 
-# With a new id, every other member restarts once. With only two members left, none can restart.
-# Where the host notes its ids, each start has a new one, and nobody else restarts.
-- name: Refuse a new id in a cluster of three
-  ansible.builtin.assert:
-    that: aether__members | length > 3 or aether_replace in aether__members | map(attribute='id')
-    fail_msg: No changes were made. The new host needs the old id, set its aether_node_id to {{ aether_replace }}. [needs_old_id]
-    quiet: true
-  run_once: true
-  when: aether__old.last_id | default('') | length == 0
-
 # Two clusters may use the same ids.
 - name: Refuse to stop a node that is not the member to replace
   ansible.builtin.assert:
@@ -111,7 +101,7 @@
   when: aether__old.last_id | default('') | length > 0
 
 - name: Stop an old node that gets no step
-  when: not aether__host_plan.hands_over
+  when: "'hand_over' not in aether__host_plan.parts"
   block:
     # The plan would refuse this only when the old node is stopped.
     - name: Check that the members have the JARs of their slices

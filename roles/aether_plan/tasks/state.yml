@@ -18,7 +18,6 @@
     endpoints: "{{ aether__endpoints }}"
     directory: "{{ aether_state_dir | default('~/aether-state') }}"
     temporary: true
-    refuse_unfit: "{{ aether_change in ['upgrade', 'full_restart'] }}"
     cluster: "{{ aether__host_plan.cluster }}"
     source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
   run_once: true

@@ -10,7 +10,7 @@
 
 - name: Stop the old member
   block:
-    - name: Lock the old host, so that its keeper does not undo the drain
+    - name: Lock the old host
       pragmatica.aether._aether_lock: &lock
         state: "{{ aether__lock_state }}"  # a plain "freed" tells return_lock.py that all hosts are free
         doing: replace_node.yml

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# plugins/plugin_utils/run/host_plan.py has the fields. Decide nothing here: add a field.
+# plugins/plugin_utils/run/host_plan.py has the fields, and the order of the parts.
 aether__host_plan: "{{ aether__for_host.host_plan }}"
 # Only a refusal needs this, and on busy processors it takes 15 s.
 aether__seconds_of_load: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"

@@ -9,7 +9,6 @@
     name: "{{ aether__member_step.node }}"
     state: "{{ aether__node_state }}"
     step: "{{ aether__member_step }}"
-    attempts: "{{ lookup('pragmatica.aether._variable', 'aether_sync_attempts') }}"
     check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
     check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') }}"
     timeout: "{{ lookup('pragmatica.aether._variable', 'aether_ready_timeout') }}"

@@ -25,4 +25,4 @@
 - name: Gather the facts of the patched host for aether_after_member
   ansible.builtin.setup:
   failed_when: false  # the hook may need none
-  when: aether__member_step.after_hook is truthy
+  when: "'after_hook' in aether__member_step.parts"

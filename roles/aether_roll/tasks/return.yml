@@ -10,25 +10,16 @@
   vars:
     aether__hook_file: "{{ aether__member_step.after_hook }}"
     aether_hook: after
-  when: aether__member_step.after_hook is truthy
-
-- name: Restore the instance counts, as the next drain has room
-  ansible.builtin.include_tasks: restore_counts.yml
-  when: aether__member_step.restores_counts_among is truthy
-
-- name: Let the new member add capacity
-  ansible.builtin.include_tasks: raise_counts.yml
-  when: aether__member_step.raised_counts is truthy and not ansible_check_mode
+  when: "'after_hook' in aether__member_step.parts"
 
 - name: Put the member back into the load balancer
   pragmatica.aether._aether_balancer:
     name: "{{ aether__member_step.node }}"
     state: in
     graceful: "{{ aether__member_step.graceful }}"
-    wait: "{{ aether__member_step.waits_for_balancer }}"
-    new: "{{ aether__member_step.starts_keeper }}"
-    required: "{{ aether__member_step.requires_traffic }}"
-  when: aether__member_step.returns_to_balancer
+    wait: "{{ 'wait_for_traffic' in aether__member_step.parts }}"
+    new: "{{ 'start_keeper' in aether__member_step.parts }}"
+  when: "'enter_balancer' in aether__member_step.parts"
 
 - name: Remove the note of the unfinished step, except what this run cannot finish
   pragmatica.aether._aether_notes:

@@ -8,7 +8,7 @@
 
 - name: Wait for aether_pause and aether_window
   ansible.builtin.include_tasks: wait.yml
-  when: aether__member_step.waits
+  when: "'wait' in aether__member_step.parts"
 
 - name: Drain and change the member, with its hooks and the load balancer
   ansible.builtin.include_tasks: sequence.yml
@@ -16,10 +16,10 @@
 
 - name: Change a member that needs none of that
   ansible.builtin.import_tasks: node.yml
-  when: aether__member_step.is_plain_change
+  when: aether__member_step.is_plain and 'change' in aether__member_step.parts
 
 - name: Check the quorum after the change
   pragmatica.aether.aether_quorum_check:
-    members: "{{ aether__member_step.quorum_after }}"
+    members: "{{ aether__member_step.running_after }}"
     timeout: 45
-  when: aether__member_step.quorum_after is truthy
+  when: "'quorum_after' in aether__member_step.parts"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# plugins/module_utils/cluster/members/member_step.py has the fields. Decide nothing here: add a field.
+# plugins/module_utils/cluster/members/member_step.py has the fields, and the order of the parts.
 aether__member_step: "{{ aether__built.step | default(undef('Run this without --start-at-task. [no_tasks]')) }}"
 aether__node_state: "{{ aether__member_step.state }}"
 # Until a task registers the Batch of plugins/plugin_utils/run/batch.py.

@@ -8,7 +8,6 @@
     timeout: 60
     settle_timeout: "{{ aether__run_end.settle_timeout }}"
     members: "{{ aether__run_end.members or omit }}"
-    retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
   when: aether__run_end.awaits_members
   register: aether__health

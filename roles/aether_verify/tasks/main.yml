@@ -5,45 +5,24 @@
 - name: Find out what the plan has left
   ansible.builtin.import_tasks: run_end.yml
 
-# A stale entry may block one of these instances. Then the next tasks restart its member.
-- name: Restore the counts that graceful steps have lowered
-  pragmatica.aether.aether_drain:
-    state: settled
-    members: "{{ aether__run_end.members or omit }}"
-    retired: "{{ aether__run_end.retired or omit }}"
-  run_once: true
-  failed_when: false  # it is tried again in a complete cluster
-  when: aether__run_end.restores_counts_first
-
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
 
 - name: Find members that only a restart helps
   ansible.builtin.import_tasks: run_end.yml
 
-# A new cluster without a leader may need the restart of several members, one after the other.
+# A restart cures a damaged copy of a partition. Several members may have one.
 - name: Restart members that only a restart helps
   ansible.builtin.include_tasks: restart_stuck.yml
-  loop: "{{ aether__run_end.restart_rounds }}"
+  loop: "{{ [4, 3, 2, 1, 0] if aether__run_end.stuck else [0] }}"  # Ansible is slow to skip an empty loop
   loop_control: {loop_var: aether__restarts_left}
   when: aether__run_end.stuck is truthy
 
-# Those of this run, and those that had to wait until the cluster was up.
-- name: End the drains of this change
-  pragmatica.aether.aether_drain:
-    state: settled
-    members: "{{ aether__run_end.members or omit }}"
-    retired: "{{ aether__run_end.retired or omit }}"
-  run_once: true
-  register: aether__drains_ended
-  when: aether__run_end.ends_drains
-
 - name: Set the instance counts and their minimums
   pragmatica.aether._aether_counts:
-    slice_instances: "{{ aether__run_end.slice_instances }}"
-    has_shrunk: "{{ aether__run_end.has_shrunk }}"
+    slice_instances: "{{ aether__plan.plan.slice_instances }}"
+    has_shrunk: "{{ aether__plan.plan.change == 'remove' }}"
     members: "{{ aether__run_end.members }}"
-    retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
   register: aether__counts
   when: aether__run_end.sets_counts
@@ -51,9 +30,9 @@
 - name: Look at the members and the slices
   ansible.builtin.import_tasks: read_status.yml
 
-- name: Repair the routes after a change
-  ansible.builtin.include_tasks: repair_routes.yml
-  when: aether__run_end.repairs_routes
+- name: Wait for the routes after a change
+  ansible.builtin.include_tasks: wait_for_routes.yml
+  when: aether__run_end.awaits_routes
 
 # However else a run ends, a callback returns the lock.
 - name: Return the cluster's lock
@@ -73,7 +52,7 @@
     success_msg: "{{ aether__run_end.closing_lines }}"
     fail_msg: |-
       Not every slice is active:
-      {% for sentence in aether__run_end.unsettled + aether__run_end.repairs %}
+      {% for sentence in aether__run_end.unsettled %}
       - {{ sentence }}
       {% endfor %}
       Run status, which prints the command that helps. [not_settled]

@@ -5,9 +5,8 @@
 - name: Look at the members and the slices
   pragmatica.aether.aether_info:
     members: "{{ aether__run_end.members or omit }}"
-    retired: "{{ aether__run_end.retired or omit }}"
-    moved: "{{ aether__run_end.moved }}"
-    settle_timeout: "{{ aether__run_end['settle_timeout' if aether__drains_ended is changed else 'status_timeout'] }}"
+    moved: "{{ aether__plan.plan.moved | default([]) }}"
+    settle_timeout: "{{ aether__run_end.status_timeout }}"
     # As the play status asks, so that it has nothing to add.
     gather: [members, lifecycle, slices, certificate]
     keeper_port: "{{ aether__run_end.keeper_port }}"

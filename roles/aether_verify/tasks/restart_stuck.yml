@@ -8,22 +8,14 @@
   run_once: true
   when: aether__run_end.stuck is truthy
 
-- name: Restart the first stuck member outside the load balancer
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_roll
-    tasks_from: restart.yml
-    apply: {become: true}
-  when: aether_node_id | default(inventory_hostname) in aether__run_end.graceful_restarts
-
 - name: Restart the member
   pragmatica.aether.aether_node:
     name: "{{ aether_node_id | default(inventory_hostname) }}"
     state: restarted
   become: true
   throttle: 1
-  when: aether_node_id | default(inventory_hostname) in aether__run_end.plain_restarts
+  when: aether_node_id | default(inventory_hostname) in aether__run_end.stuck
 
-# Hooks need the member's own batch. So a graceful run with hooks leaves these to the advice at its end.
 - name: Restart members of the other batches
   pragmatica.aether.aether_node:
     name: "{{ aether__item.id }}"
@@ -34,7 +26,7 @@
   loop_control: {loop_var: aether__item, label: "{{ aether__item.id }}"}
   vars: {aether__stands_in: true}
   when:
-    - aether__item.id in aether__run_end.delegated_restarts
+    - aether__item.id in aether__run_end.stuck
     - aether__item.host in aether__other_batches | default([])
 
 - name: Find out whether another restart may follow

@@ -7,23 +7,36 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, fields
 from typing import Any
 
 from ...basics.errors import Data
 from .balancers import CHECKS_TO_RISE
 from .plan import Step
 
-# The properties of a MemberStep that tasks read.
-CONDITIONS = (
-    "is_plain",
-    "is_plain_change",
-    "has_hooks",
-    "notes_start",
-    "waits_after_hook",
-    "changes_without_reboot",
-    "returns_after_restart",
+# The parts of a step, in the order in which role aether_roll does them.
+PARTS = (
+    "wait",  # for aether_pause and aether_window
+    "quorum_before",
+    "renew_lock",
+    "scratch_node",  # try the new files
+    "note_start",  # on the host, for a run that resumes; leave_balancer does that, too
+    "leave_balancer",
+    "before_hook",
+    "balancer_delay",  # the hook may have told a load balancer, which needs time to follow
+    "change",  # aether_node checks the quorum, drains, and stops or starts the node
+    "reboot",  # instead of that: stop the node, maintain the host, and start the node
+    "count_probes",
+    "start_keeper",  # of a new member, for its health check
+    "after_hook",
+    "enter_balancer",
+    "wait_for_traffic",
+    "end_pause",  # remove the note that aether_window has left on the host
+    "quorum_after",
 )
+# A step with no other parts takes a short path, because skipped tasks cost time, too.
+PLAIN_PARTS = frozenset({"change", "quorum_after"})
+STATES = {"join": "started", "stop": "stopped"}  # of aether_node; all other actions restart
 
 
 @dataclass(frozen=True)
@@ -49,106 +62,89 @@ class Graceful:
 
 
 @dataclass(frozen=True)
-class MemberStep(Step):
+class MemberStep:
     """Tasks read it as ``aether__member_step``, and aether_node as its option ``step``.
 
     plugin_utils/run/build_step.py builds it. The defaults are those of a task without that.
     """
 
+    planned: Step
+    parts: tuple[str, ...] = ()  # some of PARTS
     shows_number: bool = True  # the steps of a switchover have numbers of their own
+    lost: tuple[str, ...] = ()  # hosts of the play that have failed
 
     # The node's files
-    api: str = ""  # of the Aether version that it starts with
     group: str = "aether"  # of its user, unless the inventory names one
     repositories: tuple[str, ...] | None = None  # None: its files stay as they are
-    adoption: Mapping[str, Any] = field(default_factory=dict)  # a node installed by hand
     stays_member: bool = False  # then a stop is a repair, which must not purge its files
+    lock: Mapping[str, str] = field(default_factory=dict)
     wanted: Mapping[str, Any] = field(default_factory=dict)  # its start is compared with this
 
-    # Checks before the stop
-    lock: Mapping[str, str] = field(default_factory=dict)
-    lost: tuple[str, ...] = ()  # hosts of the play that have failed
-    has_jars: bool = False  # the plan has just found the JARs of all slices on this host
-
-    # What the role does, in its order
-    waits: bool = False  # for aether_pause and aether_window
-    quorum_before: tuple[str, ...] = ()  # the members to ask; empty for no check
-    renews_lock: bool = False
-    tries_scratch_node: bool = False
+    # Its traffic
     graceful: Graceful | None = None
-    leaves_balancer: bool = False
-    leaves_during_drain: bool = False  # instead of that, aether_node takes it out
     before_hook: str = ""
-    drains_first: bool = False  # in a task of its own; aether_node drains in a graceful step
-    requires_drain: bool = False  # if that task fails, the member does not stop
-    state: str = ""  # the option of aether_node
-    reboot: bool = False  # one task stops the node, and another starts it after the maintenance
-    counts_probes: bool = False
-    starts_keeper: bool = False  # of a new member, for its health check
     after_hook: str = ""
     hook_action: str = ""  # aether_action
-    restores_counts_among: tuple[str, ...] = ()  # the members to ask; empty if counts stay lowered
-    returns_to_balancer: bool = False
-    waits_for_balancer: bool = False
-    requires_traffic: bool = True  # the step of a new member fails if that wait does
-    quorum_after: tuple[str, ...] = ()
 
     # For a run that resumes
     built_at: str = ""
     unfinished_at_start: str = ""  # the host's note, see unfinished_step.py
     unfinished_at_end: str = ""  # what an earlier run has left, and this one cannot do
-    ends_paused_restart: bool = False  # aether_window has left a note on the host
-
-    @property
-    def is_plain(self) -> bool:
-        """Whether aether_node alone does the step. Skipped tasks cost time, too."""
-        prepares = self.waits or self.renews_lock or self.tries_scratch_node
-        leaves_service = self.graceful or self.drains_first or self.reboot
-        postpones_hook = self.precedes_urgent and self.unfinished_at_start
-        keeps_records = self.counts_probes or self.ends_paused_restart or postpones_hook
-        adds_capacity = self.starts_keeper or self.has_short_list or self.raised_counts
-        return not (prepares or leaves_service or self.has_hooks or keeps_records or adds_capacity)
-
-    @property
-    def is_plain_change(self) -> bool:
-        return self.is_plain and bool(self.action)
-
-    @property
-    def has_hooks(self) -> bool:
-        return bool(self.before_hook or self.after_hook)
-
-    @property
-    def notes_start(self) -> bool:
-        """Whether a task of its own notes on the host that the step is unfinished.
-
-        Leaving the load balancer writes that note, too, and so does the step before an urgent one.
-        """
-        return bool(self.unfinished_at_start) and not (self.leaves_balancer or self.is_urgent)
-
-    @property
-    def waits_after_hook(self) -> bool:
-        """Whether the before-hook may have told a load balancer, which needs time to follow."""
-        return self.leaves_balancer and bool(self.before_hook)
-
-    @property
-    def changes_without_reboot(self) -> bool:
-        return bool(self.state) and not self.reboot
-
-    @property
-    def returns_after_restart(self) -> bool:
-        return self.action == "restart" and self.returns_to_balancer
 
     def numbered(self, text: str, is_done: bool) -> str:
         """Make the line of progress at the end of the step."""
-        number = f"Step {self.number} of {self.count}{' done' if is_done else ''}"
+        number = f"Step {self.planned.number} of {self.planned.count}{' done' if is_done else ''}"
         return f"{number}: {text}" if self.shows_number else text
 
     def as_data(self) -> Data:
-        graceful = asdict(self.graceful) if self.graceful else {}
-        conditions = {name: getattr(self, name) for name in CONDITIONS}
-        return {**super().as_data(), "graceful": graceful, **conditions}
+        """Return its own fields and those of the planned step in one mapping."""
+        own = {name: getattr(self, name) for name in _own_fields()}
+        return {
+            **self.planned.as_data(),
+            **{name: list(v) if isinstance(v, tuple) else v for name, v in own.items()},
+            "graceful": asdict(self.graceful) if self.graceful else {},
+            "running_after": list(self.planned.running_after),
+            "state": STATES.get(self.planned.action, "restarted"),
+            "is_plain": PLAIN_PARTS.issuperset(self.parts),
+        }
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> MemberStep:
-        graceful = Graceful.from_data(data["graceful"]) if data.get("graceful") else None
-        return super().from_data({**data, "graceful": graceful})
+        """Read a step from a result or an option, which may have fewer or more keys."""
+        given = {name: data[name] for name in _own_fields() if name in data}
+        own: Data = {name: tuple(v) if isinstance(v, list) else v for name, v in given.items()}
+        own["graceful"] = Graceful.from_data(data["graceful"]) if data.get("graceful") else None
+        return cls(Step.from_data(data), **own)
+
+
+def _own_fields() -> list[str]:
+    return [each.name for each in fields(MemberStep) if each.name != "planned"]
+
+
+# TEMPORARY: the spelling of the time when MemberStep was a Step.
+_new_init = MemberStep.__init__
+
+
+def _old_init(self: Any, *args: Any, **given: Any) -> None:
+    from dataclasses import replace  # noqa: PLC0415
+
+    own = {name: given.pop(name) for name in _own_fields() if name in given}
+    for name in ("api", "adoption", "has_jars", "leaves_during_drain"):
+        given.pop(name, None)
+    planned = given.pop("planned", None) or (args[0] if args else None)
+    if not isinstance(planned, Step):
+        planned = Step(*args, **given)
+    elif given:
+        planned = replace(planned, **given)
+    _new_init(self, planned, **own)
+
+
+def _old_attribute(self: Any, name: str) -> Any:
+    if name == "planned" or name.startswith("__"):
+        raise AttributeError(name)
+    constant = {"api": "rc4", "adoption": {}, "has_jars": False, "leaves_during_drain": False}
+    return constant[name] if name in constant else getattr(self.planned, name)
+
+
+setattr(MemberStep, "__init__", _old_init)  # noqa: B010
+setattr(MemberStep, "__getattr__", _old_attribute)  # noqa: B010
