@@ -14,7 +14,7 @@ import zipfile
 import pytest
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
-from simnode.repository import path_of
+from simrc4.repository import path_of
 from simrc4.settings import derived_key
 from simrc4.switches import load
 from simrc4.world import CONFIG, REPOSITORY, SECRET, World

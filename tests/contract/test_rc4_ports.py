@@ -19,13 +19,14 @@ import zipfile
 
 import jar as packing
 import pytest
-from simnode.testing import PATIENCE, free_ports
+from simrc4.free_ports import free_ports
 from simrc4.admission import CLASS, SERVICE
 from simrc4.settings import derived_key
 from simrc4.testing import Cluster
 from simrc4.witness import Watcher
 
 pytestmark = pytest.mark.processes
+PATIENCE = 120.0  # seconds for what takes a moment, unless the machine is busy
 KEY = derived_key("secret")
 
 

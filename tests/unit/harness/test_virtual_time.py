@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import virtual_clock
 from direct_reads import read_directly
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 from virtual_clock import real_sleep
 
 DAY = 86400
@@ -68,14 +68,14 @@ def test_a_child_process_gets_its_real_time():
         subprocess.run(["sleep", "60"], timeout=0.05)
 
 
-@pytest.mark.parametrize("fault", ["freeze", "kill", "hang", "latency"])
+@pytest.mark.parametrize("fault", ["kill", "hang"])
 def test_only_a_node_that_answers_at_once_is_read_directly(fault):
-    with SimCluster(1) as cluster:
-        cluster.start("n1")
-        url = cluster.endpoints["n1"] + "/api/status"
-        cluster.wait(lambda: read_directly("GET", url, {}), "an answer")
-        if fault in ("freeze", "kill"):
-            getattr(cluster, fault)("n1")
+    with Cluster() as cluster:
+        cluster.form()
+        url = cluster.url("n1") + "/health/live"
+        assert read_directly("GET", url, {})
+        if fault == "kill":
+            cluster.kill("n1")
         else:
-            cluster.set("n1", **{fault: 1})
+            cluster.switch("n1", hang=True)
         assert read_directly("GET", url, {}) is None

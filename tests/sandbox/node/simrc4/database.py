@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A database with its table aether_schema_history, for both generations (docs/product.md 6).
+"""A database with its table aether_schema_history.
 
 It is kept in the cluster's state, so unlike a real one it does not outlive a full restart.
 """

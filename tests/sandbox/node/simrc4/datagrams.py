@@ -48,7 +48,7 @@ class Datagrams(asyncio.DatagramProtocol):
             del self._parts[source]
             message = json.loads(zlib.decompress(b"".join(parts[p] for p in sorted(parts))))
         except (struct.error, zlib.error, ValueError):
-            return  # such as from a node of April at the same address
+            return  # from another program
         self._receive(message, source)
 
 

@@ -7,11 +7,9 @@
 from __future__ import annotations
 
 import asyncio
-import functools
 import json
 import ssl
-import string
-from typing import Any, Callable, NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 from weakref import WeakValueDictionary
 
 REASONS = {
@@ -37,7 +35,7 @@ class Request(NamedTuple):
 
 
 class HandWritten(dict):
-    """A map that Aether writes without its JSON library (docs/product.md 4).
+    """A map that Aether writes without its JSON library.
 
     Quotes, backslashes and the control characters ``escaped`` are escaped. All else is sent raw.
     """
@@ -60,7 +58,6 @@ class Response(NamedTuple):
     status: int
     body: Any  # dict or list: JSON; str or bytes: as it is
     content_type: str = "application/json; charset=UTF-8"
-    request_id: str = ""
 
     def content(self) -> bytes:
         if isinstance(self.body, bytes):
@@ -80,45 +77,18 @@ class Response(NamedTuple):
             "HTTP/1.1 %d %s\r\ncontent-type: %s\r\ncontent-length: %d\r\nconnection: keep-alive\r\n"
             % (self.status, REASONS.get(self.status, "-"), self.content_type, len(body))
         )
-        if self.request_id:
-            head += "x-request-id: %s\r\n" % self.request_id
         return head.encode() + b"\r\n" + body
 
 
-def with_request_ids(handle, wall_ms: Callable[[], int]):
-    """Give each response an id as the real node does: a KSUID, which begins with the second of the node's clock."""
-
-    async def handle_with_id(request: Request) -> Response:
-        response = await handle(request)
-        return response._replace(request_id=_request_id(wall_ms() // 1000))
-
-    return handle_with_id
 
 
-@functools.lru_cache(maxsize=16)
-def _request_id(second: int) -> str:
-    """Its random part is zero, because nothing reads it."""
-    number, digits = (second - 1_400_000_000) << 128, ""
-    for _place in range(27):
-        number, digit = divmod(number, 62)
-        digits = (string.digits + string.ascii_uppercase + string.ascii_lowercase)[digit] + digits
-    return "req-" + digits
 
 
 class HttpServer:
-    """``handle`` is a coroutine function Request -> Response; ``frozen`` says that the whole process stands still.
+    """``handle`` is a coroutine function Request -> Response."""
 
-    ``is_simple``: whether a GET changes nothing before it waits, so that :func:`answer_at_once` may try it.
-    """
-
-    def __init__(
-        self,
-        handle,
-        frozen: Callable[[], bool],
-        is_simple: Callable[[Request], bool] = lambda _request: True,
-    ):
-        self._handle, self._frozen = handle, frozen
-        self._is_simple = is_simple
+    def __init__(self, handle):
+        self._handle = handle
         self._server: Optional[asyncio.base_events.Server] = None
         self._writers: set = set()
         self.answering = False
@@ -149,8 +119,6 @@ class HttpServer:
                 request = await self._read(reader, writer)
                 if request is None:
                     return
-                while self._frozen():
-                    await asyncio.sleep(0.02)
                 response = await self._handle(request)
                 writer.write(response.encode())
                 await writer.drain()
@@ -195,9 +163,7 @@ def answer_at_once(port: int, request: Request) -> Optional[Response]:
     None if no server of this process answers there without TLS, or if the answer would wait.
     """
     server = _PLAIN_SERVERS.get(port)
-    if server is None or server._server is None or not server.answering or server._frozen():
-        return None
-    if not server._is_simple(request):
+    if server is None or server._server is None or not server.answering:
         return None
     try:
         server._handle(request).send(None)

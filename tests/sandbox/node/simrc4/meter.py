@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a process has served and used since its start, in both generations (docs/product.md 4).
+"""What a process has served and used since its start.
 
 The switches add steady traffic and processor time. Those run on the clock of the reader, which
 ``time_factor`` does not scale.
@@ -47,7 +47,7 @@ class Meter:
         switches = self._switches
         seconds = max(0.0, time.monotonic() - self._until)
         self._until += seconds
-        self._cpu_seconds += max(switches.cpu or 0.0, 0.0) * switches.cores * seconds
+        self._cpu_seconds += max(switches.cpu, 0.0) * switches.cores * seconds
         slower = switches.request_latency_rise * seconds
         self._slowdown = self._slowdown + slower if switches.request_latency_rise else 0.0
         latency = switches.request_latency + self._slowdown - slower / 2
@@ -57,17 +57,6 @@ class Meter:
         for artifact in self._loaded() if calls else ():
             if switches.requested in artifact:
                 self._add(artifact, STEADY_METHOD, int(calls), latency)
-
-    def lifetime_summary(self) -> dict[str, float]:
-        """April's ``metrics`` of a status: the sum and the mean since the start."""
-        self.advance()
-        count = sum(served.count for served in self._served.values())
-        nanoseconds = sum(served.nanoseconds for served in self._served.values())
-        return {
-            "requestsPerSecond": float(count),
-            "successRate": 100.0,
-            "avgLatencyMs": nanoseconds / max(count, 1) / 1e6,
-        }
 
     def gossiped(self) -> dict[str, float]:
         """Six values for each method that this process has ever served."""
@@ -98,14 +87,12 @@ class Meter:
     def prometheus(self, heap_max: float) -> Response:
         self.advance()
         switches = self._switches
-        cpu_seconds = time.process_time() if switches.cpu is None else self._cpu_seconds
-        is_unknown = (switches.cpu or 0.0) < 0
         pool = 'jvm_memory_used_bytes{area="heap",id="G1 %s"}'
         samples = {
             "jvm_gc_live_data_size_bytes": 0,  # until the old generation shrinks
             pool % "Eden Space": switches.garbage * heap_max,
             pool % "Old Gen": switches.heap * heap_max,
-            "process_cpu_time_ns_total": -1 if is_unknown else cpu_seconds * 1e9,
+            "process_cpu_time_ns_total": -1 if switches.cpu < 0 else self._cpu_seconds * 1e9,
             "system_cpu_count": switches.cores,
         }
         lines = ["# HELP jvm_info  \n# TYPE jvm_info gauge\njvm_info 1\n"]

@@ -29,7 +29,7 @@ async def open_ports(node: Node, bind: str, manage: Handler, serve: Handler) -> 
     try:
         for port, handler in ((settings.management_port, manage), (settings.app_port, serve)):
             if port:
-                servers.append(HttpServer(partial(_unless_hung, node, handler), lambda: False))
+                servers.append(HttpServer(partial(_unless_hung, node, handler)))
                 await servers[-1].take(bind, port, context)
                 await servers[-1].answer()
     except OSError:

@@ -172,7 +172,7 @@ class Process:
     async def _answer_forwarded(self, message: dict, source: Source) -> None:
         method, path, query, body = message["request"]
         request = Request(method, path, query, {}, body.encode("latin-1"), source[0])
-        status, body, kind, _request_id = await self._committed(api.answer, request)
+        status, body, kind = await self._committed(api.answer, request)
         is_binary = isinstance(body, bytes)
         response = [status, body.decode("latin-1") if is_binary else body, kind, is_binary]
         self._send(source, number=message["number"], response=response)
