@@ -35,7 +35,7 @@ def gone(node, kind="down"):
 
 
 def stateless(node, everyone, **differs):
-    """Ready, healthy and empty (docs/product.md 2)."""
+    """Ready, healthy and empty."""
     return member(node, everyone, **dict(dict(leader=None, lifecycle={node: "ON_DUTY"}, evidence=()), **differs))
 
 

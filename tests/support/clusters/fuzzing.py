@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs each module against recorded members, one of which answers with a single field changed."""
+"""Runs each module against three members, one of which answers with a single field changed."""
 
 from __future__ import annotations
 
@@ -21,21 +21,20 @@ from ansible_collections.pragmatica.aether.plugins.module_utils import run_opera
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import capacity_info, info
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state, state_info, threshold
 from support.clusters.fakes import parameters
-from support.clusters.recorded import BLUEPRINT, KEY, MEMBERS, SLICE, Cluster
+from support.clusters.frozen import BLUEPRINT, KEY, MEMBERS, SLICE, TEXT, Cluster
 
 REMOVED = "removed"
 # As JSON, so that they need not be valid.
 VALUES = (
     *"null true false 0 -1 1.5 7 99999999999 NaN Infinity -Infinity 1e999".split(),
     *'"" "x" "none" "7" "N/A"'.split(),
-    *'[] {} [null] [7] ["x"] [[]] [{}] {"x":null} {"x":{}} "node1" "node9"'.split(),
+    *'[] {} [null] [7] ["x"] [[]] [{}] {"x":null} {"x":{}} "n1" "n9"'.split(),
     *r'"\ud800" "\u0000" "\u202e" "\u001b[2J" "a\nok:\u0020[localhost]" "%s{0}{{1/0}}"'.split(),
     *'"../../../../tmp/x" "../x:a:1.0.0" "org.example:../../x:1.0.0" "/etc/passwd"'.split(),
     *("9" * 30, "9" * 5000, "[" * 500 + "]" * 500, '"%s"' % KEY, '"%s"' % ("x" * 100_000), REMOVED),
@@ -45,14 +44,13 @@ Place = Tuple[Any, ...]  # keys and indexes from the outermost document to a fie
 
 
 class Change(NamedTuple):
-    """An answer of ``member`` has another value at ``place``; ``late``: after the first write."""
+    """An answer of ``member`` has another value at ``place``."""
 
     member: str
     method: str
     path: str
     place: Place
     value: str
-    late: bool = False
 
 
 def places(document: Any, place: Place = ()) -> Iterator[Place]:
@@ -110,7 +108,7 @@ class Run:
         self.change = change
         operation, options, check_mode = operations(folder)[name]
         endpoints = ["%s=http://%s:8080" % (member, member) for member in MEMBERS]
-        given = parameters(operation, endpoints=endpoints, api_key=KEY, api="v1", **options)
+        given = parameters(operation, endpoints=endpoints, api_key=KEY, **options)
         make_session = functools.partial(
             run_operation.Session, transport=httpx.MockTransport(self._answer)
         )
@@ -134,25 +132,17 @@ class Run:
         if isinstance(body, str):
             return httpx.Response(status, text=body)
         self.asked[asked] = body
-        changed = (
-            self.change
-            and self.change[:3] == asked
-            and not (self.change.late and not self.cluster.writes)
-        )
+        changed = self.change and self.change[:3] == asked
         return httpx.Response(
             status, text=with_change(body, self.change) if changed else json.dumps(body)
         )
 
 
 def operations(folder: Path) -> Dict[str, Tuple[Any, Dict[str, Any], bool]]:
-    """Name -> (operation, options, check mode). Drains and saved states are real, in ``folder``."""
+    """Name -> (operation, options, check mode). Saved states are real, in ``folder``."""
     jar = folder / "echo.jar"
     with zipfile.ZipFile(jar, "w") as archive:
         archive.writestr("text", "echo")
-    text = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 2\nminAvailable = 1\n' % (
-        BLUEPRINT,
-        SLICE,
-    )
     return {
         "quorum_check": (quorum_check, {}, False),
         "info": (info, {"gather": ["all"]}, False),
@@ -164,12 +154,11 @@ def operations(folder: Path) -> Dict[str, Tuple[Any, Dict[str, Any], bool]]:
         ),
         "capacity_info": (capacity_info, {"window": 0.1}, False),
         "threshold": (threshold, {"metric": "cpu.usage", "warning": 0.5, "critical": 0.6}, True),
-        "blueprint scaled": (blueprint, {"artifact": SLICE, "instances": 1}, True),
-        "blueprint applied": (blueprint, {"content": text}, True),
+        "blueprint scaled": (blueprint, {"artifact": SLICE, "instances": 3}, True),
+        "blueprint applied": (blueprint, {"content": TEXT}, True),
         "blueprint deleted": (blueprint, {"id": BLUEPRINT, "state": "absent"}, True),
         "artifact": (artifact, {"artifact": SLICE, "src": str(jar), "overwrite": True}, True),
-        "drain": (drain, {"name": "node2", "intent_path": str(folder / "intents")}, False),
-        "node present": (node, {"name": "node2", "timeout": 3.0}, False),
+        "node present": (node, {"name": "n2", "timeout": 3.0}, False),
         "plan_info": (
             plan_info,
             {
@@ -195,7 +184,6 @@ def _host(member: str) -> Dict[str, Any]:
         "peer": "%s:%s" % (member, socket),
         "socket": socket,
         "in_play": True,
-        "retired": False,
         "wanted_release": "",
         "installed": False,
         "seen": {
@@ -214,5 +202,4 @@ def random_change(run: Run, chance: random.Random) -> Change:
         *asked,
         chance.choice(list(places(run.asked[asked]))),
         chance.choice(VALUES),
-        late=chance.random() < 0.5 and run.cluster.writes > 0,
     )

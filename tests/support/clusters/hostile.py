@@ -4,11 +4,11 @@
 
 """Members that are broken or hostile, on loopback.
 
-    with Members(node3=BEHAVIOURS["drips_body"]) as endpoints:
-        run_operation(quorum_check, parameters(quorum_check, endpoints=endpoints, api="v1"))
+    with Members(n3=BEHAVIOURS["drips_body"]) as endpoints:
+        run_operation(quorum_check, parameters(quorum_check, endpoints=endpoints))
 
 A behaviour is a generator that gets the right answer and yields bytes to send, or seconds to wait.
-Then the connection is closed. Members that are not named answer as they were recorded.
+Then the connection is closed. Members that are not named answer as healthy ones do.
 """
 
 from __future__ import annotations
@@ -20,9 +20,9 @@ import threading
 import zlib
 from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Union
 
-from support.clusters.recorded import KEY, MEMBERS, Cluster
+from support.clusters.frozen import KEY, MEMBERS, Cluster
 
-FORGED = "node3\nok: [localhost] => all is well\x1b[2J\u202e"
+FORGED = "n3\nok: [localhost] => all is well\x1b[2J\u202e"
 OUTSIDE = "../../outside:a:1.0.0"
 LONG = 3600.0  # seconds; nobody waits for so long
 MOST = 40 * 2**20  # bytes after which an endless answer ends
@@ -218,7 +218,7 @@ def speaks_http_2(_right):
 
 @behaviour
 def sends_two_answers(right):
-    yield http(right.status, right.body) + http(200, {"nodeId": "node1", "leader": "node3"})
+    yield http(right.status, right.body) + http(200, {"nodeId": "n1", "leader": "n3"})
 
 
 @behaviour
@@ -297,14 +297,14 @@ documents(
 documents("answers_half_a_document", lambda right: json.dumps(right.body)[:-5])
 documents("answers_no_utf_8", lambda right: b'{"nodeId": "\xff\xfe"}')
 documents("answers_utf_16", lambda right: json.dumps(right.body).encode("utf-16"))
-documents("answers_half_a_character", lambda right: '{"nodeId": "node3\\ud800"}')
+documents("answers_half_a_character", lambda right: '{"nodeId": "n3\\ud800"}')
 documents(
     "has_no_numbers",
-    lambda right: '{"nodeId": "node3", "uptimeSeconds": NaN, "clusterSize": Infinity}',
+    lambda right: '{"nodeId": "n3", "uptimeSeconds": NaN, "clusterSize": Infinity}',
 )
 documents(
     "has_numbers_without_end",
-    lambda right: '{"nodeId": "node3", "uptimeSeconds": 1e999, "clusterSize": %s}'
+    lambda right: '{"nodeId": "n3", "uptimeSeconds": 1e999, "clusterSize": %s}'
     % ("9" * 100_000),
 )
 documents("names_itself_like_a_path", lambda right: changed(right, nodeId="../../../etc"))
@@ -314,9 +314,9 @@ documents("has_the_key_for_a_name", lambda right: changed(right, nodeId=KEY))
 
 @behaviour
 def names_blueprints_like_paths(right):
-    if right.path == "/api/blueprints":
+    if right.path == "/api/v1/blueprints":
         yield http(200, {"blueprints": [{"id": OUTSIDE, "sliceCount": 0}]})
-    elif right.path.startswith("/api/blueprint/"):
+    elif right.path.startswith("/api/v1/blueprints/"):
         yield http(200, {"id": OUTSIDE, "slices": []})
     else:
         yield http(right.status, right.body)
@@ -350,8 +350,8 @@ MANY = 9000
 
 
 def much(name: str, **paths: Callable[[Right], Any]) -> None:
-    """A behaviour that has other answers at some paths: ``api_slices`` for ``/api/slices``."""
-    known = {"/" + path.replace("_", "/"): make for path, make in paths.items()}
+    """A behaviour that has other answers at some paths: ``slices`` for ``/api/v1/slices``."""
+    known = {"/api/v1/" + path.replace("_", "/"): make for path, make in paths.items()}
     made: Dict[str, bytes] = {}  # once, as the task is measured and not this server
 
     def answer(right: Right) -> Iterator[Union[bytes, float]]:
@@ -367,18 +367,18 @@ def many(entry: Callable[[int], Any]) -> List[Any]:
 
 
 def thresholds(_right: Right) -> Any:
-    return {"metric.%d.%s" % (n, "x" * 80): {"warning": 0.5, "critical": 0.6} for n in range(MANY)}
+    return many(lambda n: {"metric": "metric.%d.%s" % (n, "x" * 80), "warning": 0.5, "critical": 0.6})
 
 
 def slices(right: Right) -> Any:
-    placed = [{"nodeId": "node2", "state": "FAILED", "failureReason": "x" * 100}]
+    placed = [{"nodeId": "n2-1", "state": "FAILED", "failureReason": "x" * 100}]
     more = {"targetInstances": 3, "minInstances": 1, "version": "1.0.0", "instances": placed}
     own = many(lambda n: dict(more, artifact="org.example:much-%d:1.0.0" % n))
     return {"slices": right.body["slices"] + own}
 
 
 def reasons(right: Right) -> Any:
-    failed = [{"nodeId": "node2", "state": "FAILED", "failureReason": "why " * 300_000}]
+    failed = [{"nodeId": "n2-1", "state": "FAILED", "failureReason": "why " * 300_000}]
     return {"slices": [dict(entry, instances=failed) for entry in right.body["slices"]]}
 
 
@@ -388,46 +388,39 @@ def blueprints(right: Right) -> Any:
 
 
 def strangers(right: Right) -> Any:
-    return changed(right, coreNodes=many("stranger-{}".format), clusterSize=3)
+    return changed(right, members=many(lambda n: {"nodeId": "stranger-%d" % n, "state": "Member"}))
 
 
-much("has_many_thresholds", api_thresholds=thresholds)
-much("has_many_slices", api_slices=slices)
-much("has_long_reasons", api_slices=reasons)
-much("has_many_blueprints", api_blueprints=blueprints)
-much("has_many_peers", api_cluster_topology=strangers)
-much("has_many_alerts", api_alerts_history=lambda _right: many(lambda n: {"text": "x" * 100}))
+much("has_many_thresholds", thresholds=thresholds)
+much("has_many_slices", slices=slices)
+much("has_long_reasons", slices=reasons)
+much("has_many_blueprints", blueprints=blueprints)
+much("has_many_peers", cluster_membership=strangers)
+much("has_many_alerts", alerts=lambda _right: {"history": many(lambda n: {"text": "x" * 100})})
 much(
     "has_many_overrides",
-    api_config_overrides=lambda _right: {"key.%d" % n: "x" * 100 for n in range(MANY)},
-)
-much(
-    "has_many_members",
-    api_nodes_lifecycle=lambda right: (
-        right.body
-        + many(lambda n: {"nodeId": "other-%d" % n, "state": "ON_DUTY", "updatedAt": 1})
-    ),
+    config_overrides=lambda _right: {"key.%d" % n: "x" * 100 for n in range(MANY)},
 )
 
 
 @behaviour
 def has_slow_blueprints(right):
-    if right.path.startswith("/api/blueprint/"):
+    if right.path.startswith("/api/v1/blueprints/"):
         yield 0.3
     yield from BEHAVIOURS["has_many_blueprints"](right)
 
 
 # --- lies that look like an Aether ---------------------------------------------------------------
 
-documents("says_it_is_another", lambda right: changed(right, nodeId="node2"))
-documents("says_it_is_a_stranger", lambda right: changed(right, nodeId="node9"))
+documents("says_it_is_another", lambda right: changed(right, nodeId="n2-1"))
+documents("says_it_is_a_stranger", lambda right: changed(right, nodeId="n9-1"))
 documents(
     "says_the_cluster_has_one_member",
-    lambda right: changed(right, clusterSize=1, coreNodes=["node3"]),
+    lambda right: changed(right, voterReconfiguration={"stage": "STABLE", "installedVoters": ["n3-1"]}),
 )
-documents("says_the_cluster_is_huge", lambda right: changed(right, clusterSize=9999))
-documents("says_it_leads", lambda right: changed(right, leader="node3"))
-documents("says_a_stranger_leads", lambda right: changed(right, leader="node9"))
+documents("says_the_cluster_is_huge", lambda right: changed(right, voterReconfiguration={"installedVoters": many("n{}-1".format)}))
+documents("says_it_leads", lambda right: changed(right, leader="n3-1"))
+documents("says_a_stranger_leads", lambda right: changed(right, leader="n9-1"))
 documents("says_nobody_leads", lambda right: changed(right, leader="none"))
 documents(
     "has_one_blueprint_more",
@@ -484,7 +477,7 @@ class Connection(socketserver.StreamRequestHandler):
 
 
 class Members:
-    """The recorded members, of which some behave otherwise; gives their endpoints."""
+    """The members, of which some behave otherwise; gives their endpoints."""
 
     def __init__(self, **behaviours: Behaviour):
         self._cluster = Cluster()

@@ -12,13 +12,13 @@ from unittest import mock
 
 import httpx
 from ansible_collections.pragmatica.aether.plugins.module_utils import run_operation
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import (
     session,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 
 from support.clusters.fakes import parameters
-from support.clusters.recorded import MEMBERS, Cluster
+from support.clusters.frozen import MEMBERS, Cluster
 
 
 class Large(Cluster):
@@ -28,7 +28,6 @@ class Large(Cluster):
     """
 
     def __init__(self, count: int, starting: bool = False):
-        super().__init__()
         self.slices = ["org.example:part-%d:1.0.0" % number for number in range(count)]
         self.starting = starting
 
@@ -38,19 +37,21 @@ class Large(Cluster):
 
     def made(self, member: str, path: str) -> Any:
         """The document at a path of which the size counts. None for another path."""
-        if path == "/api/slices":
+        if path == "/api/v1/slices":
             return {"slices": [self.placed(number) for number in range(len(self.slices))]}
-        if path == "/api/node/slices":
+        if path.startswith("/api/v1/nodes/slices/"):
             placed = enumerate(self.slices)
             return {"slices": [name for n, name in placed if member in self.nodes_of(n)]}
-        if path == "/api/blueprints":
+        if path == "/api/v1/blueprints":
             return {"blueprints": [{"id": self.blueprint(s), "sliceCount": 1} for s in self.slices]}
-        if path.startswith("/api/blueprint/"):
+        if path.startswith("/api/v1/blueprints/org."):
             identity = path.rpartition("/")[2]
             entry = {"artifact": identity.replace(":app-", ":part-"), "instances": 2}
             return {"id": identity, "slices": [dict(entry, isDependency=False)]}
-        if path == "/api/thresholds":
-            return {"metric.%s" % s: {"warning": 0.5, "critical": 0.75} for s in self.slices}
+        if path == "/api/v1/thresholds":
+            return [
+                {"metric": f"metric.{s}", "warning": 0.5, "critical": 0.75} for s in self.slices
+            ]
         if path.startswith("/repository/info/"):
             return {"sha1": "9069ca78e7450a285173431b3e52c5c25299e473", "size": 4}
         return None
@@ -59,8 +60,7 @@ class Large(Cluster):
         return artifact.replace(":part-", ":app-")
 
     def nodes_of(self, number: int) -> list[str]:
-        on_duty = [m for m in MEMBERS if self.states[m] == "ON_DUTY"]
-        return [on_duty[(number + i) % len(on_duty)] for i in range(2)]
+        return [MEMBERS[(number + i) % len(MEMBERS)] for i in range(2)]
 
     def placed(self, number: int) -> dict[str, Any]:
         state = "LOADING" if self.starting and number % 3 == 0 else "ACTIVE"
@@ -69,7 +69,7 @@ class Large(Cluster):
             "targetInstances": 2,
             "minInstances": 1,
             "version": self.slices[number].rpartition(":")[2],
-            "instances": [{"nodeId": n, "state": state} for n in self.nodes_of(number)],
+            "instances": [{"nodeId": f"{n}-1", "state": state} for n in self.nodes_of(number)],
         }
 
     def transport(self) -> httpx.MockTransport:
@@ -86,7 +86,7 @@ ENDPOINTS = ["%s=http://%s:8080" % (member, member) for member in MEMBERS]
 
 def run(operation: Any, cluster: Large, check_mode: bool = False, **options: Any) -> dict[str, Any]:
     """The result of an operation with the members of ``cluster``."""
-    given = parameters(operation, endpoints=ENDPOINTS, api="v1", **options)
+    given = parameters(operation, endpoints=ENDPOINTS, **options)
 
     def connected(*args: Any, **more: Any) -> session.Session:
         return Session(*args, **dict(more, transport=cluster.transport()))

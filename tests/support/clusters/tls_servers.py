@@ -47,5 +47,5 @@ def served(context=None):
 
 
 def node_context(secret, host, **more):
-    """Return the TLS context of a node, which demands a client certificate (docs/product.md 7)."""
+    """Return the TLS context of a node that demands a client certificate."""
     return Certificate(secret, "n1", host, **more).context

@@ -20,16 +20,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api import clien
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
 from ansible_collections.pragmatica.aether.plugins.plugin_utils import operation_action
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import HIDDEN
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
+from support.clusters.frozen import TEXT
 from support.plays.actions import WAYS, action, inside, module, shipped, told
 
-BLUEPRINT = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "org.example:cart:1.0.0"\ninstances = 2\n'
+NAMES = ["n1", "n2", "n3"]
 # Each connection option: what its environment variable says, and what the operation gets.
 FROM_THE_ENVIRONMENT = {
     "endpoints": ("n1=http://127.0.0.1:1,n2=http://127.0.0.1:2", ["n1=http://127.0.0.1:1", "n2=http://127.0.0.1:2"]),
     "members": ("n1,n2", ["n1", "n2"]),
-    "retired": ("n9", ["n9"]),
-    "api": ("v1", "v1"),
+    "api": ("rc4", "rc4"),
     "api_key": ("sesame", "sesame"),
     "connect_timeout": ("0.5", 0.5),
     "read_timeout": ("0.75", 0.75),
@@ -53,9 +53,10 @@ def nothing_in_the_environment(monkeypatch):
 
 @pytest.fixture
 def three():
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        assert cluster.request("POST", "n1", "/api/blueprint", BLUEPRINT)[0] == 200
+    with Cluster(artifacts="org.example") as cluster:
+        cluster.form(3)
+        assert cluster.request("n1", "POST", "/api/v1/blueprints", TEXT).status == 200
+        cluster.advance(10)
         yield cluster
 
 
@@ -69,23 +70,22 @@ def test_both_ways_answer_the_same(three):
         return answers[0][1]
 
     healthy = same("aether_quorum_check", 0)
-    assert healthy["quorum"]["have"] == 3 and healthy["cluster"]["leader"] == "n1" and healthy["changed"] is False and healthy["api"] == "v1"
+    assert healthy["quorum"]["have"] == 3 and healthy["cluster"]["leader"] == "n1" and healthy["changed"] is False and healthy["api"] == "rc4"
     member = same("aether_node", 0, name="n2")
     assert (member["needs_restart"], member["only_host_of"], member["held_by"]) == (False, [], ["n1", "n3"])
-    by_alias = inside("aether_quorum_check", endpoints=[three.endpoints["n1"], three.endpoints["n2"]], voters=three.ids)[1]
+    by_alias = inside("aether_quorum_check", endpoints=[three.url("n1"), three.url("n2")], voters=NAMES, api_key=three.key)[1]
     assert "2 of 3" in by_alias["msg"]
     assert member["node"] == {"id": "n2", "state": "ON_DUTY", "healthy": True, "in_sync": True} and "n2 is a member in sync" in member["msg"]
-    for node in three.ids:
-        three.set(node, cpu=0.0)  # any other share differs a little between two measurements
-    three.wait(lambda: all(str(three.get(n, "/api/slices")).count("ACTIVE") == 2 for n in three.ids), "the instances")
+    for node in NAMES:
+        three.switch(node, cpu=0.0)  # any other share differs a little between two measurements
     measured = same("aether_capacity_info", 0, window=0.2, profile="development")
     assert [(m["cpu"], m["heap"]) for m in measured["members"]] == [(0.0, 0.25)] * 3 and measured["table"]
-    assert measured["advice"]["action"] == "hold"  # a slice has two instances
+    assert measured["advice"]["action"] == "hold"
     above = same("aether_threshold", 1, metric="cpu.usage", warning=0.9, critical=0.1)
     assert above["failure"]["kind"] == "bad_input" and "above the critical level" in above["msg"]
     assert same("aether_threshold", 0, metric="cpu.usage")["threshold"] == {"metric": "cpu.usage", "warning": 0.7, "critical": 0.9}
     three.kill("n3")
-    three.wait(lambda: all(three.connected(n) == 1 for n in ("n1", "n2")), "the others have noticed")
+    three.until(lambda: "n3-1" not in three.running["n1"].membership.heard)
     refused = same("aether_quorum_check", 1, without=["n2"])
     assert refused["failure"]["kind"] == "quorum" and "would_not_survive" in refused["failure"]["codes"] and "Without n2" in refused["msg"]
     missing = same("aether_node", 1, name="n9", members=["n1", "n2", "n3"])
@@ -95,15 +95,13 @@ def test_both_ways_answer_the_same(three):
 @WAYS
 def test_a_state_is_saved_and_put_back_either_way(three, through, tmp_path):
     path, secret = str(tmp_path / "state"), {"my.key": "a word of its own"}
-    assert three.request("POST", "n1", "/api/config", {"key": "my.key", "value": secret["my.key"]})[0] == 200
+    assert three.request("n1", "POST", "/api/v1/config", {"key": "my.key", "value": secret["my.key"]})[0] == 200
     options = dict(told(three), path=path, overrides=secret, allow=["blueprint"])
-    known = lambda: ["my.key" in three.get(n, "/api/config/overrides") for n in three.ids]
-    three.wait(lambda: all(known()), "all to have it")
+    known = lambda: ["my.key" in three.get(n, "/config/overrides") for n in NAMES]
     for changed in (True, False):
         code, answer = through("aether_state", state="saved", **options)
         assert (code, answer["changed"], answer["path"]) == (0, changed, path), answer
-    assert three.request("DELETE", "n1", "/api/config/my.key")[0] == 200
-    three.wait(lambda: not any(known()), "all to have lost it")
+    assert three.request("n1", "DELETE", "/api/v1/config/my.key")[0] == 200
     _code, differs = through("_aether_state_info", path=path, **told(three))
     assert not differs["equal"] and differs["difference"] == ["configuration override my.key: none, not set"]
     code, answer = through("aether_state", timeout=40, stable_for=0.1, **options)
@@ -113,14 +111,12 @@ def test_a_state_is_saved_and_put_back_either_way(three, through, tmp_path):
 
 @WAYS
 def test_check_mode_reaches_the_operation(three, through):
-    three.wait(lambda: all(i["state"] == "ACTIVE" for s in three.get("n1", "/api/slices")["slices"] for i in s["instances"]), "active")
-    three.post("n1", "/api/node/drain/n3")
-    three.wait(lambda: three.get("n2", "/api/node/lifecycle/n3")["state"] == "DECOMMISSIONED", "n3 drained")
-    for check_mode, state, sent in ((True, "DECOMMISSIONED", False), (False, "ON_DUTY", True)):
-        code, answer = through("aether_node", check_mode=check_mode, name="n3", timeout=10, **told(three))
-        assert code == 0 and answer["changed"] and [a["sent"] for a in answer["actions"]] == [sent]
-        assert three.get("n2", "/api/node/lifecycle/n3")["state"] == state
-    assert through("aether_node", name="n3", timeout=10, **told(three))[1]["changed"] is False
+    options = dict(told(three), metric="my.metric", warning=0.5, critical=0.6)
+    for check_mode in (True, False):
+        code, answer = through("aether_threshold", check_mode=check_mode, **options)
+        assert code == 0 and answer["changed"] and [a["sent"] for a in answer["actions"]] == [not check_mode]
+        assert ("my.metric" in str(three.get("n2", "/thresholds"))) != check_mode
+    assert through("aether_threshold", **options)[1]["changed"] is False
 
 
 @WAYS
@@ -178,7 +174,7 @@ def test_the_task_comes_before_its_environment_and_that_before_the_controllers(m
     assert taken({variable: text}) == value
     monkeypatch.setenv(variable, text)
     assert taken() == value
-    other = {"api": "runbook", "validate_certs": "true", "use_proxy": "false"}.get(name, "0")
+    other = {"api": "auto", "validate_certs": "true", "use_proxy": "false"}.get(name, "0")
     if CONNECTION_SPEC[name].get("no_log"):
         other = "another secret"  # Ansible hides it in all that this process shows from now on
     assert taken({variable: other}) != value
@@ -193,7 +189,7 @@ def test_a_secret_from_the_environment_is_hidden_as_one_from_an_option_is():
 
 @WAYS
 def test_the_endpoints_alone_may_come_from_the_environment(three, through):
-    code, answer = through("aether_quorum_check", require="complete", timeout=5, environ={"AETHER_ENDPOINTS": ",".join(three.endpoint_list())})
+    code, answer = through("aether_quorum_check", require="complete", timeout=5, environ={"AETHER_API_KEY": three.key, "AETHER_ENDPOINTS": ",".join(three.endpoint_list())})
     assert code == 0 and answer["cluster"]["ids"] == ["n1", "n2", "n3"]
 
 
@@ -230,9 +226,9 @@ def test_a_controller_without_httpx_is_told_what_to_install(monkeypatch):
 @pytest.mark.parametrize("httpx", ["raise ModuleNotFoundError('httpx')", "__version__ = '0.22.0'", pytest.param("__version__ = '1.0.dev3'", marks=pytest.mark.slow)])
 def test_a_module_needs_httpx_only_for_a_proxy(tmp_path, three, httpx):
     (tmp_path / "httpx.py").write_text(httpx, encoding="utf-8")
-    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=three.endpoint_list())
+    code, answer = module("aether_quorum_check", stub=tmp_path, api_key=three.key, endpoints=three.endpoint_list())
     assert (code, answer["quorum"]["needed"]) == (0, 2)
-    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=three.endpoint_list(), use_proxy=True)
+    code, answer = module("aether_quorum_check", stub=tmp_path, api_key=three.key, endpoints=three.endpoint_list(), use_proxy=True)
     assert code == 1 and answer["failed"]
     assert "httpx is missing on " in answer["msg"] and "%s -m pip install 'httpx<1'" % sys.executable in answer["msg"]
 

@@ -19,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.reading impo
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from support.clusters.builders import member
 from support.clusters.fakes import parameters, spoken
 
@@ -287,7 +287,7 @@ def test_all_members_are_asked_at_the_same_time_and_over_connections_that_are_ke
     servers = [Listening(member(i, ids), everybody) for i in ids]
     try:
         endpoints = ["%s=http://127.0.0.1:%d" % (i, s.server_port) for i, s in zip(ids, servers)]
-        with Session(parameters(quorum_check, endpoints=endpoints, api="v1", read_timeout=20.0)) as session:
+        with Session(parameters(quorum_check, endpoints=endpoints, read_timeout=20.0)) as session:
             for _time in range(3):
                 assert session.observe().reasons == ()
     finally:

@@ -17,9 +17,8 @@ import shutil
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains.drain import Drain
 from support.clusters.fuzzing import Run, operations, random_change
-from support.clusters.recorded import BLUEPRINT, KEY, MEMBERS, SLICE
+from support.clusters.frozen import BLUEPRINT, KEY, SLICE
 
 pytestmark = pytest.mark.lengthy
 
@@ -28,7 +27,6 @@ MOST_SECONDS = 20.0  # of the processor
 MOST_MEMORY = 100 * 1024  # KB more than before
 FILES = {
     "echo.jar",
-    "repairs.jsonl",
     "saved/manifest.json",
     "saved/state.json",
     "saved/journal.json",
@@ -73,7 +71,7 @@ def assert_harmless(name, run, folder):
     text = json.dumps([run.result, run.said], ensure_ascii=False)
     assert text.isprintable() and KEY not in text and "\\nok: [" not in text
     written = {str(p.relative_to(folder)) for p in folder.parent.rglob("*") if p.is_file()}
-    assert {file for file in written if not file.startswith("intents/")} <= FILES
+    assert written <= FILES
     if name == "quorum_check":
         others = [m for m in run.result["cluster"]["members"] if m["id"] != run.change.member]
         assert (
@@ -81,13 +79,3 @@ def assert_harmless(name, run, folder):
             and run.result["quorum"]["needed"] == 2
             and all(m["healthy"] for m in others)
         )
-    # The routes are judged after a drain that has succeeded, and that stays.
-    if name == "drain" and run.result.get("failed") and run.result["failure"]["kind"] != "lost_routes":
-        assert set(run.cluster.states.values()) == {"ON_DUTY"}, run.result["msg"]
-
-
-def test_an_error_that_nobody_expected_undoes_a_drain(monkeypatch, tmp_path):
-    monkeypatch.setattr(Drain, "_look_and_repair", lambda *_given: 1 / 0)
-    run = Run("drain", tmp_path)
-    assert run.result["failure"]["kind"] == "unexpected" and run.result["failure"]["undone"]
-    assert run.cluster.writes == 2 and run.cluster.states == dict.fromkeys(MEMBERS, "ON_DUTY")

@@ -24,7 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.run_operation im
 from support.clusters.fakes import parameters
 from support.clusters.fuzzing import operations
 from support.clusters.hostile import BEHAVIOURS, FORGED, Members
-from support.clusters.recorded import KEY, MEMBERS
+from support.clusters.frozen import KEY, MEMBERS
 
 pytestmark = pytest.mark.lengthy
 
@@ -51,7 +51,6 @@ def check(endpoints):
     options = parameters(
         quorum_check,
         endpoints=endpoints,
-        api="v1",
         api_key=KEY,
         connect_timeout=CONNECT,
         read_timeout=READ,
@@ -69,9 +68,9 @@ def assert_harmless(result, said):
 def test_no_name_leaves_the_folder_of_a_saved_state(tmp_path):
     behave = BEHAVIOURS["names_blueprints_like_paths"]
     folder = tmp_path / "around" / "saved"
-    with Members(node1=behave, node2=behave, node3=behave) as endpoints:
+    with Members(n1=behave, n2=behave, n3=behave) as endpoints:
         options = {"state": "saved", "path": str(folder), "allow": ["blueprint", "orphan"]}
-        given = parameters(state, endpoints=endpoints, api="v1", **options)
+        given = parameters(state, endpoints=endpoints, **options)
         run_operation(state, given)
     assert [p for p in tmp_path.rglob("*") if p.is_file() and folder not in p.parents] == []
 
@@ -93,12 +92,12 @@ def test_one_hostile_member_of_three(monkeypatch, httpx_error):
     monkeypatch.setattr(client, "HTTPX_ERROR", httpx_error)
 
     def judge(name):
-        with Members(node3=BEHAVIOURS[name]) as endpoints:
+        with Members(n3=BEHAVIOURS[name]) as endpoints:
             result, seconds, said = check(endpoints)
         assert not result.get("failed"), (name, result["msg"])
         healthy = [m["id"] for m in result["cluster"]["members"] if m["healthy"]]
-        assert healthy[:2] == ["node1", "node2"], name
-        assert (result["quorum"]["needed"], result["cluster"]["leader"]) == (2, "node1"), name
+        assert healthy[:2] == ["n1", "n2"], name
+        assert (result["quorum"]["needed"], result["cluster"]["leader"]) == (2, "n1"), name
         assert seconds < 3 * VIEW + 1, name  # three looks at most
         assert_harmless(result, said)
 
@@ -106,7 +105,7 @@ def test_one_hostile_member_of_three(monkeypatch, httpx_error):
 
 
 # Each behaviour with some of the tasks. AETHER_HOSTILE=1 tries all.
-TASKS = ["info", "state_info", "state", "capacity_info", "threshold", "drain", "artifact"]
+TASKS = ["info", "state_info", "state", "capacity_info", "threshold", "artifact"]
 TASKS += ["blueprint scaled", "blueprint applied", "blueprint deleted", "node present"]
 PAIRS = [
     (name, task)
@@ -121,9 +120,9 @@ def run_task(task, name, folder):
     said, begun = [], time.monotonic()
     if "timeout" in operation.ARGUMENT_SPEC:
         options = dict(options, timeout=TIMEOUT)
-    with Members(node1=BEHAVIOURS[name]) as endpoints:
+    with Members(n1=BEHAVIOURS[name]) as endpoints:
         more = {"api_key": KEY, "connect_timeout": CONNECT, "read_timeout": READ}
-        given = parameters(operation, endpoints=endpoints, api="v1", **more, **options)
+        given = parameters(operation, endpoints=endpoints, **more, **options)
         result = run_operation(operation, given, check_mode, said.append, folder=str(folder))
     return result, time.monotonic() - begun, said
 
@@ -145,7 +144,7 @@ def test_a_hostile_leader_costs_no_task_much_time_or_text(tmp_path):
 def test_all_members_are_hostile():
     def judge(name):
         behave = BEHAVIOURS[name]
-        with Members(node1=behave, node2=behave, node3=behave) as endpoints:
+        with Members(n1=behave, n2=behave, n3=behave) as endpoints:
             result, seconds, said = check(endpoints)
         assert seconds < 3 * VIEW + 1, name
         assert_harmless(result, said)

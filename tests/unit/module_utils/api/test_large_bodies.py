@@ -10,9 +10,7 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import MAX_ANSWER, Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import via_leader
 
 MEMBERS = {e.name: e for e in parse_endpoints(["n1=http://127.0.0.1:1", "n2=http://127.0.0.1:2"])}
@@ -37,11 +35,11 @@ def upload(answers, asked):
         client=client_with(answers, asked),
         last=SimpleNamespace(reliable_ids=list(MEMBERS)),
         endpoint_of=MEMBERS.get,
-        dialect=v1,
+        dialect=API,
         actions=[],
         check_mode=False,
     )
-    return via_leader.write_through(session, v1.store("a.b:c:1.0.0", b"PK"), "", lambda: False)
+    return via_leader.write_through(session, API.store("a.b:c:1.0.0", b"PK"), "", lambda: False)
 
 
 @pytest.mark.parametrize(
@@ -58,7 +56,8 @@ def test_an_upload_is_repeated_while_its_receiver_lives():
     assert upload([RESET, FINE, httpx.Response(200, json={})], []).status == 200
 
 
-def test_a_log_that_was_shortened_is_not_complete():
+def test_of_a_log_that_is_too_large_the_recent_part_is_read():
+    asked = []
     too_large = httpx.Response(200, content=b" " * (MAX_ANSWER + 1))
-    assert v1.steps(client_with([FINE], []), MEMBERS["n1"]) == ([], True)
-    assert v1.steps(client_with([too_large, FINE], []), MEMBERS["n1"]) == ([], False)
+    assert API.slice_events(client_with([too_large, FINE], asked), MEMBERS["n1"]) == []
+    assert [b"since" in request.url.query for request in asked] == [False, True]

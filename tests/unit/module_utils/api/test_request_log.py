@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api import clien
 from support.plays.actions import action, shipped
 
 KEY = "a-key-of-the-operator"
-NOBODY = {"endpoints": ["n1=http://127.0.0.1:1"], "api": "v1"}
+NOBODY = {"endpoints": ["n1=http://127.0.0.1:1"]}
 UNANSWERED = "<n1> GET /health/ready down (N ms)"
 
 

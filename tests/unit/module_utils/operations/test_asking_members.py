@@ -8,10 +8,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from support.clusters.builders import cluster, gone, member
 
 THREE = ["n1", "n2", "n3"]
@@ -20,7 +18,7 @@ THREE = ["n1", "n2", "n3"]
 @pytest.fixture
 def session():
     endpoints = ["n%d=http://127.0.0.1:%d" % (number, number) for number in (1, 2, 3)]
-    with Session({"endpoints": endpoints, "api": "v1"}) as made:
+    with Session({"endpoints": endpoints}) as made:
         yield made
 
 
@@ -29,9 +27,9 @@ def name(_client, endpoint):
 
 
 def test_a_member_that_is_down_is_not_asked_for_its_events(session, monkeypatch):
-    monkeypatch.setattr(v1, "slice_events", name)
-    session.last = cluster(member("n1", THREE), member("n2", THREE), gone("n3"))
-    assert session.events() == ["n1", "n2"]
+    monkeypatch.setattr(API, "slice_events", name)
+    session.last = cluster(gone("n1"), member("n2", THREE), member("n3", THREE))
+    assert session.events() == ["n2"]
 
 
 def test_the_witness_is_the_leader(session):

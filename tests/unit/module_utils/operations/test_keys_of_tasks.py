@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import settings
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 from support.clusters.fakes import run
 from support.files.slice_jars import slice_jar
 
@@ -23,9 +23,9 @@ LOGGER = "org.example"
 
 @pytest.fixture(scope="module")
 def three():
-    with SimCluster(3, api_keys={VIEWER: "VIEWER", OPERATOR: "OPERATOR", ADMIN: "ADMIN"}) as made:
-        made.key = ADMIN
-        made.start_all()
+    keys = f"{VIEWER}:a:service:VIEWER;{OPERATOR}:b:service:OPERATOR;{ADMIN}:c:service:ADMIN"
+    with Cluster() as made:
+        made.form(3, environ={"AETHER_API_KEYS": keys})
         yield made
 
 
@@ -43,8 +43,8 @@ def test_upload(three, tmp_path):
     assert run(artifact, three, check_mode=True, api_key=OPERATOR, **given)["changed"]
 
 
-def test_drain(three, tmp_path):
-    given = {"name": "n3", "intent_path": str(tmp_path)}
+def test_drain(three):
+    given = {"name": "n3", "on_host": lambda *_given: {}}
     assert "the role OPERATOR" in refusal(drain, three, api_key=VIEWER, **given)
     assert run(drain, three, check_mode=True, api_key=OPERATOR, **given)["changed"]
 

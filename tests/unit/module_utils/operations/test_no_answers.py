@@ -6,19 +6,13 @@
 
 from __future__ import annotations
 
+from contextlib import contextmanager
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.slice_plan import (
-    Policy,
-    SlicePlan,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     check,
 )
@@ -32,11 +26,21 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     drain,
     node,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
+from simrc4.world import SECRET
 from support.clusters.fakes import parameters, run
 
 QUICK = {"min_healthy_time": 0.0, "revert_after": 60.0, "healthy_deadline": 0.5}
+
+
+@contextmanager
+def silent_members():
+    with Cluster() as cluster:
+        cluster.form(3)
+        cluster.kill("n1", "n2", "n3")
+        yield cluster
 
 
 @pytest.fixture
@@ -46,7 +50,7 @@ def judge(three, monkeypatch):
 
     def judged(path="/health/live", headers=None, members=3, **more):
         given = {**QUICK, "check_path": path, "check_headers": headers, **more}
-        session = Session(parameters(node, endpoints=three.endpoint_list()))
+        session = Session(parameters(node, endpoints=three.endpoint_list(), cluster_secret=SECRET))
         with session, check.Check(session, session.endpoints[:members], given) as asking:
             asking.begin_change(runs=False)
             asking.judge_new_version()
@@ -108,25 +112,14 @@ def test_a_version_is_not_healthy_if_no_member_is_asked(judge):
         (drain, {"name": "n2", "state": "active", "timeout": 0.1}),
     ],
 )
-def test_no_gate_opens_while_no_member_answers(operation, given, monkeypatch, tmp_path):
-    monkeypatch.setattr(node_change, "GATE_TIMEOUT", 0.1)
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    with SimCluster(3) as silent, pytest.raises(AetherError) as caught:
+def test_no_gate_opens_while_no_member_answers(operation, given):
+    with silent_members() as silent, pytest.raises(AetherError) as caught:
         run(operation, silent, on_host=pytest.fail, **given)
     assert caught.value.kind != "bad_input"
 
 
-def test_a_former_version_that_nobody_shows_is_not_unloaded():
-    with SimCluster(3) as silent:
-        options = parameters(info, endpoints=silent.endpoint_list())
-        with Session(options) as asking:
-            rollout = asking.slices.rollout(SlicePlan(policy=Policy(timeout=0.1)))
-            rollout.retire(None)
-    assert rollout.outcome.remarks[0].startswith("No member tells whether")
-
-
 def test_slices_that_nobody_shows_are_not_active():
-    with SimCluster(3) as silent:
+    with silent_members() as silent:
         assert run(info, silent)["settled"] is False
         with Session(parameters(node, endpoints=silent.endpoint_list())) as session:
             assert "It is unknown" in quorum_check.make_whole(session, 0.1)
@@ -137,7 +130,9 @@ def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, tro
     def silent(_client, _member):
         raise EndpointTrouble(trouble, "It does not answer.")
 
-    monkeypatch.setattr(v1, "schemas", silent)
-    with Session(parameters(node, endpoints=three.endpoint_list())) as session:
+    monkeypatch.setattr(API, "schemas", silent)
+    with Session(
+        parameters(node, endpoints=three.endpoint_list(), cluster_secret=SECRET)
+    ) as session:
         session.observe()
         assert [finding.code for finding in plan_checks.migrating(session)] == codes

@@ -21,7 +21,7 @@ def refuse(_request):
 
 @pytest.mark.parametrize(("host", "may_be_filtered"), [("n1.invalid", True), ("127.0.0.1", False)])
 def test_a_refused_connection_may_be_the_packet_filter(host, may_be_filtered):
-    given = parameters(quorum_check, endpoints=[f"n1=http://{host}:8080"], api="v1")
+    given = parameters(quorum_check, endpoints=[f"n1=http://{host}:8080"])
     result = run_operation(quorum_check, given, False, transport=httpx.MockTransport(refuse))
     assert result["failed"]
     assert ("aether_management_from" in str(result.get("warnings"))) == may_be_filtered

@@ -9,7 +9,6 @@ from __future__ import annotations
 import os
 import signal
 import socket
-import subprocess
 import sys
 import threading
 import time
@@ -24,9 +23,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.routing import taking
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    runbook_program,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
 )
@@ -40,7 +36,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers i
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import relay
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import routing as way
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 from support.clusters.fakes import run
 from support.clusters.tls_servers import Answers, node_context, served
 
@@ -215,8 +211,8 @@ def test_a_cluster_that_is_out_of_reach_is_not_judged(play, member, task, given)
 
 def test_a_wait_outlasts_a_moment_out_of_reach(play):
     play.firewall, play.scripts = DROPS, {"n1": DEAD, "n2": DEAD}
-    with SimCluster(3) as cluster, play.task():
-        cluster.start_all()
+    with Cluster() as cluster, play.task():
+        cluster.form(3)
         run(quorum_check, cluster, timeout=10, progress=lambda _: setattr(play, "firewall", None))
     assert play.blocked
 
@@ -284,14 +280,6 @@ def test_keepers_that_refuse_the_controller_are_asked_through_the_hosts(play, me
     with play.task():
         assert ask_for_balancers([endpoint], port_of(endpoint)) == {"n1": {}}
     assert play.said == [way.BY_SSH]
-
-
-def test_the_program_of_the_runbook_gets_a_port_here(play, member):
-    play.named, endpoint = "n1", member()
-    program = "import sys, urllib.request as r; print(r.urlopen('http://' + sys.argv[1]).read())"
-    with play.task() as made, runbook_program._reached_at(made, endpoint.url) as place:
-        said = subprocess.check_output([sys.executable, "-c", program, place], text=True)
-    assert "n1" in said and place not in endpoint.url
 
 
 def test_large_data_gets_through_beside_a_member_that_reads_nothing(play):

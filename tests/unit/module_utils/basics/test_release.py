@@ -59,8 +59,17 @@ def test_what_is_no_node_has_no_release(tmp_path):
 def test_a_refusal_names_the_release_and_what_works(tmp_path):
     text = refusal("a.jar is", of_jar(node_jar(tmp_path / "a.jar", manifest="1.0.0-rc2")))
     assert text.startswith("a.jar is Aether 1.0.0-rc2, which this collection cannot operate.")
-    assert "It operates 1.0.0-alpha and the April candidate" in text
-    assert refusal("a.jar is", of_jar(node_jar(tmp_path / "a.jar", "1.0.0-rc1"))) == ""
+    assert "It operates 1.0.0-rc4" in text
+    assert refusal("a.jar is", of_jar(node_jar(tmp_path / "a.jar", manifest="1.0.0-rc4"))) == ""
+
+
+@pytest.mark.parametrize(
+    ("pom", "name"), [("1.0.0-rc1", "the April candidate"), ("1.0.0-alpha", "1.0.0-alpha")]
+)
+def test_an_april_build_is_refused_by_name_with_the_way_to_rc4(tmp_path, pom, name):
+    text = refusal("a.jar is", of_jar(node_jar(tmp_path / "a.jar", pom)))
+    assert name in text.partition(", which this collection cannot operate")[0]
+    assert "Stay on version 0.15.0" in text and "deploy rebuilt slices" in text
 
 
 def test_versions_are_ordered_as_maven_orders_them():

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A member of rc4 counts by its own view, and the majority by the voters."""
+"""A member counts by its own view, and the majority by the voters."""
 
 import asyncio
 
@@ -39,7 +39,7 @@ def test_a_dead_voter_counts_for_the_majority(three):
 
 
 def test_without_the_key_no_member_counts(three):
-    reasons = run(info, three)["quorum"]["reasons"]
+    reasons = run(info, three, cluster_secret=None)["quorum"]["reasons"]
     assert "unauthorized" in {reason["code"] for reason in reasons}
 
 
@@ -81,7 +81,7 @@ def test_followers_of_a_silent_leader_keep_their_own_answers(is_noticed):
     with SilentLeader() as cluster:
         cluster.form(3)
         cluster.silent, cluster.is_noticed = True, is_noticed
-        given = {"endpoints": cluster.endpoint_list(), "api_key": cluster.key, "api": "rc4"}
+        given = {"endpoints": cluster.endpoint_list(), "api_key": cluster.key}
         with Session(parameters(info, read_timeout=1.0, **given)) as session:
             look = session.observe()
     assert [view.id for view in look.answering if view.ready] == ["n2", "n3"]
