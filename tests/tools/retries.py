@@ -4,8 +4,7 @@
 
 """A pytest plugin: with AETHER_RETRY=1, a test with the mark ``retry(reason)`` may run again.
 
-Only a failed set-up or a timeout gets that second try, and only before a witness has watched the
-majority or the messages: a timeout may follow from their loss. Any other failure counts at once.
+Only a failed set-up gets that second try. A failure of the test itself counts at once.
 
 A test gets the mark here if it, a fixture or a helper of it uses one of ``TIMED``, and it
 runs on the real clock. ``pytest --collect-only -q -m retry`` lists the marked tests.
@@ -16,14 +15,11 @@ from __future__ import annotations
 import functools
 import inspect
 import os
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from types import CodeType
 
 import pytest
-from messages import Messages
-from sampler import Sampler
 from unit_clock import has_virtual_time
 
 TESTS = str(Path(__file__).resolve().parents[1])
@@ -37,9 +33,7 @@ TIMED = {
     "time.monotonic": REAL_CLOCK,
     "time.sleep": REAL_CLOCK,
 }
-TIMEOUTS = (TimeoutError, subprocess.TimeoutExpired)
 HAS_VERDICT = pytest.StashKey[bool]()
-EARLIER_WITNESSES = pytest.StashKey[int]()
 
 
 def names_in(code: CodeType) -> Iterator[str]:
@@ -88,15 +82,6 @@ def reason_to_retry(item: pytest.Function) -> str | None:
     return next((reason for name, reason in TIMED.items() if name in names), None)
 
 
-def witnesses() -> int:
-    return Sampler.made + Messages.made
-
-
-def may_retry(item: pytest.Function) -> bool:
-    was_watched = witnesses() != item.stash.get(EARLIER_WITNESSES, None)
-    return not was_watched and HAS_VERDICT not in item.stash
-
-
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "retry(reason): depends on timing, so it may run again")
 
@@ -108,20 +93,21 @@ def pytest_itemcollected(item: pytest.Function) -> None:
     if item.get_closest_marker("flaky") or (mark and not mark.args):
         raise pytest.UsageError(f'{item.nodeid}: give a reason, as in mark.retry("because")')
     if mark and os.environ.get("AETHER_RETRY") == "1":
-        item.add_marker(pytest.mark.flaky(reruns=1, condition=lambda: may_retry(item)))
+        item.add_marker(
+            pytest.mark.flaky(reruns=1, condition=lambda: HAS_VERDICT not in item.stash)
+        )
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Function) -> None:
     """Notes a second try in the JUnit report, where bin/test counts it."""
-    item.stash[EARLIER_WITNESSES] = witnesses()
     if getattr(item, "execution_count", 1) > 1:
         item.user_properties.append(("retried", item.get_closest_marker("retry").args[0]))
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Function, call: pytest.CallInfo) -> None:
-    if call.excinfo and call.when != "setup" and not call.excinfo.errisinstance(TIMEOUTS):
+    if call.excinfo and call.when != "setup":
         item.stash[HAS_VERDICT] = True
 
 
