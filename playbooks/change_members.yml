@@ -3,39 +3,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Part of every playbook that changes members. The variable aether_change names the change. The plan
-# decides which hosts each play below gets, so most of these plays have none in a given run. After
-# an interruption, run the same command again.
+# decides which hosts each play below gets. After an interruption, run the same command again.
 #
 # Phases, each with its files:
-# 1. Check the inventory and the options.
+# 1. Check the prerequisites, lock the cluster, and plan the steps, or refuse. Then install Aether
+#    where a node will start, and let the members admit it.
 #      playbooks/check_inventory.yml
-# 2. Lock the cluster, ask every member, and plan the order of the steps, or refuse. Then install
-#    Aether where a node will start. On 1.0.0-rc4, compile the admission adapter, and admit the new
-#    members.
 #      roles/aether_plan/tasks/for_playbook.yml
-#      roles/aether_plan/tasks/plan.yml
-#      roles/aether_plan/tasks/prepare_host.yml
-# 3. Only for a replacement: stop the member on aether_old_host.
+# 2. Only for a replacement, stop the old member. Only for a full restart, stop all nodes, start them
+#    as a new cluster, and restore the state.
 #      playbooks/stop_old_member.yml
-# 4. Only for a full restart: stop all nodes, start them again, and restore the state.
 #      playbooks/form_anew.yml
-# 5. Only for a new or growing cluster of 1.0.0-rc4, or for a growth without room for a drain: start
-#    the nodes that must come first.
+# 3. Start the nodes that need each other, and then change the other members one at a time. Each
+#    step checks the quorum, drains and stops or starts its node, and verifies that it has joined
+#    or left.
 #      roles/aether_roll/tasks/step.yml
-# 6. Change the members in the order of the plan. This play has serial: 1, and stops at the first
-#    host that fails.
-#      "Change the members, one at a time" in playbooks/change_members.yml
-#      roles/aether_roll/tasks/step.yml
-# 7. In each step, check the quorum before the drain, directly before the stop, and after the step.
-#    The playbook site has only the check before a stop.
-#      roles/aether_roll/tasks/sequence.yml (before the drain)
-#      roles/aether_roll/tasks/node.yml (before the stop)
-#      roles/aether_roll/tasks/step.yml (after)
-# 8. If a host has more than one step, do the later steps in the same way, also with serial: 1.
-#      playbooks/change_one_by_one.yml
-# 9. Install or update the keepers, which save the cluster's state.
+#      plugins/module_utils/cluster/members/member_step.py
+# 4. Install or update the keepers, which save the cluster's state.
 #      playbooks/keeper.yml
-# 10. Check that all members are healthy and all slices active, and release the lock.
+# 5. Verify the quorum and the slices, and release the lock.
 #      playbooks/verify.yml
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml

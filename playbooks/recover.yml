@@ -20,7 +20,7 @@
 #      roles/aether_plan/tasks/confirm.yml
 # 4. Stop all nodes at once. No quorum check comes first, because the quorum is already lost.
 #      "Stop every node" in playbooks/form_anew.yml
-# 5. Start the nodes as a new cluster, with serial: 1 (on 1.0.0-rc4 the first three together), and
+# 5. Start the nodes as a new cluster, the first three together and the others with serial: 1, and
 #    restore the state.
 #      playbooks/form_anew.yml
 #      roles/aether_roll/tasks/step.yml

@@ -19,17 +19,12 @@
 #    good once the new host is installed.
 #      roles/aether_plan/tasks/replace.yml
 #      playbooks/stop_old_member.yml
-# 4. Start the new node, and restart the other members if their peer list changes. This play has
-#    serial: 1, and stops at the first host that fails.
+# 4. Start the new node, and wait until it has the old member's seat.
 #      "Change the members, one at a time" in playbooks/change_members.yml
 #      roles/aether_roll/tasks/step.yml
-# 5. In each step, check the quorum before the drain, directly before the stop, and after the step.
-#      roles/aether_roll/tasks/sequence.yml (before the drain)
-#      roles/aether_roll/tasks/node.yml (before the stop)
-#      roles/aether_roll/tasks/step.yml (after)
-# 6. Install or update the keepers, which save the cluster's state.
+# 5. Install or update the keepers, which save the cluster's state.
 #      playbooks/keeper.yml
-# 7. Check that all members are healthy and all slices active, and release the lock.
+# 6. Check that all members are healthy and all slices active, and release the lock.
 #      playbooks/verify.yml
 - name: Replace the member
   ansible.builtin.import_playbook: change_members.yml

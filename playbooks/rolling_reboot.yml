@@ -18,9 +18,9 @@
 #      "Change the members, one at a time" in playbooks/change_members.yml
 #      roles/aether_roll/tasks/step.yml
 #      roles/aether_roll/tasks/reboot.yml
-# 4. In each step, check the quorum before the drain, directly before the stop, and after the step.
-#      roles/aether_roll/tasks/sequence.yml (before the drain)
-#      roles/aether_roll/tasks/node.yml (before the stop)
+# 4. In each step, check the quorum before it, directly before the drain and the stop, and after it.
+#      roles/aether_roll/tasks/sequence.yml (before)
+#      roles/aether_roll/tasks/node.yml (before the drain)
 #      roles/aether_roll/tasks/step.yml (after)
 # 5. Install or update the keepers, which save the cluster's state.
 #      playbooks/keeper.yml

@@ -3,11 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Form a cluster from the hosts in the inventory, or start the members that are down. A running
-# member is restarted only if nothing else repairs it, for example if it is out of sync.
+# member is restarted only if nothing else repairs it, for example if it hangs.
 #
-# On 1.0.0-rc4, three founders start together, and the other nodes join them. If that cluster has
-# halted or lost its power, playbooks/form_anew.yml forms it again, and restores the state that the
-# keepers have saved.
+# Three founders start together, and the other nodes join them. If the cluster has halted or lost
+# its power, playbooks/form_anew.yml forms it again, and restores what the keepers have saved.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.

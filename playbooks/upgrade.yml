@@ -2,27 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Upgrade the members to the Aether version in aether_jar, one at a time, the leader last.
-#
-# For an upgrade to 1.0.0-rc4, and from there on, playbooks/form_anew.yml does a full restart
-# instead of the steps on single hosts. The playbook asks for a confirmation first.
+# Upgrade the members to the Aether version in aether_jar. Versions do not mix, so this is a full
+# restart with a downtime. The playbook asks for a confirmation first.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.
 #      playbooks/check_inventory.yml
-# 2. Lock the cluster, ask every member, and plan the order of the restarts, or refuse.
-#      roles/aether_plan/tasks/for_playbook.yml
+# 2. Lock the cluster, ask every member, and plan the restart, or refuse.
 #      roles/aether_plan/tasks/plan.yml
-# 3. Copy the new JAR to the hosts, while the members keep running.
+# 3. Ask for a confirmation, and save the state.
+#      roles/aether_plan/tasks/confirm.yml
+# 4. Copy the new JAR to the hosts, while the members keep running.
 #      roles/aether_plan/tasks/prepare_host.yml
-# 4. Restart the members that run another version. The first one is a canary, and is rolled back if
-#    it does worse than the others. This play has serial: 1, and stops at the first host that fails.
-#      "Change the members, one at a time" in playbooks/change_members.yml
-#      roles/aether_roll/tasks/step.yml
-# 5. In each step, check the quorum before the drain, directly before the stop, and after the step.
-#      roles/aether_roll/tasks/sequence.yml (before the drain)
-#      roles/aether_roll/tasks/node.yml (before the stop)
-#      roles/aether_roll/tasks/step.yml (after)
+# 5. Stop all nodes, start them as a new cluster, and restore the state. If that fails, roll back.
+#      playbooks/form_anew.yml
 # 6. Install or update the keepers, which save the cluster's state.
 #      playbooks/keeper.yml
 # 7. Check that all members are healthy and all slices active, and release the lock.

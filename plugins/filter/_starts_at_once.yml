@@ -6,5 +6,5 @@ DOCUMENTATION:
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   short_description: Private - how many nodes start at the same time when the newest plan forms a cluster
   description:
-    - A list for the keyword C(serial). From 1.0.0-rc4 on, the three founders start together, and the others one at a time.
+    - A list for the keyword C(serial). The three founders start together, and the others one at a time.
     - Nodes of earlier Aether versions find each other only one after the other.

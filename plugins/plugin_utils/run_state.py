@@ -44,6 +44,7 @@ class RegisteredPlan:
     since: str = ""
     members: Sequence[str] = ()
     new: Sequence[str] = ()
+    moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
     left_down: Sequence[str] = ()
     stays_down: Sequence[str] = ()

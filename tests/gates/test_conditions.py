@@ -26,7 +26,7 @@ FAULTS = {
     "or for and": {"when": RIGHT.replace("and", "or")},
     "misspelled field": {"when": RIGHT.replace("drains", "drain")},
     "misspelled optional key": {"when": RIGHT.replace("failure", "failur")},
-    "misspelled gate": {"when": "lookup('pragmatica.aether._gate', 'fals_back')"},
+    "misspelled gate": {"when": "lookup('pragmatica.aether._gate', 'rols_back')"},
     "lost operand": {"when": "step.drains"},
     "lost condition": {},
     "new operand": {"when": [RIGHT, "not ansible_check_mode"]},

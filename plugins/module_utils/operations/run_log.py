@@ -29,7 +29,3 @@ class RunLog:
             return []
         lines = self._path.read_text(encoding="utf-8").splitlines()
         return [(moment, entry) for moment, entry in map(json.loads, lines) if moment >= since]
-
-
-def time_of_day(moment: float) -> str:
-    return time.strftime("%H:%M:%S UTC", time.gmtime(moment))

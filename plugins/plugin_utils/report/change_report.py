@@ -36,7 +36,6 @@ READ = (
     "starts",
     "switchover",
     "table",
-    "unfinished",
 )
 # What a report adds to a step of the plan.
 STEP: Data = {
@@ -157,7 +156,7 @@ class Report:
             waits = [{**w, "at": self._since(w["at"]), "what": w["for"]} for w in history["waits"]]
             step.update(
                 {name: result[name] for name in STEP if name in result},
-                outcome="failed" if problem else "running" if "unfinished" in result else "done",
+                outcome="failed" if problem else "done",
                 seconds=round(now - step.get("at", at), 2),
                 said=result.get("msg", ""),
                 waits=[*step.get("waits", ()), *waits],

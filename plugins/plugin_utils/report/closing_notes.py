@@ -117,10 +117,7 @@ def unused_capacity(slices: Mapping[str, Sequence[str]], has_counts: bool) -> li
     idle = [member for member, artifacts in slices.items() if not artifacts]
     lines = [f"No slice runs on {', '.join(idle)}."] if idle else []
     if has_counts:
-        return [
-            f"{line} A free member forwards requests, and is the room for a drain."
-            for line in lines
-        ]
+        return [f"{line} A free member forwards requests." for line in lines]
     return [
         *lines,
         "More members add no instances. To use them, set this in the inventory, and run site:",

@@ -204,7 +204,6 @@ def graceful_of(variables: Variables) -> Graceful | None:
     has_keeper = value_of("aether_keeper", variables)
     return Graceful(
         mark=f"{value_of('aether_install_dir', variables)}/{MARK}",
-        timeout=value_of("aether_drain_timeout", variables) or 0.0,
         keeper_port=value_of("aether_keeper_port", variables) if has_keeper else 0,
         delay=value_of("aether_balancer_delay", variables),
         checks=value_of("aether_balancer_checks", variables),

@@ -2,15 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Start a scratch node on the new host while the old member still serves
-  pragmatica.aether._aether_scratch:
-    step: "{{ aether__first_step }}"
-  vars:
-    aether__first_step: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).step }}"
-  when:
-    - aether__first_step.node_id | default('') is truthy
-    - aether_scratch_node | default(true) | bool
-
 - name: Name the old host for the next play
   ansible.builtin.add_host:
     name: "{{ aether_old_host }}"

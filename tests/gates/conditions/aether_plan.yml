@@ -25,16 +25,16 @@ roles/aether_plan/tasks/batch.yml:
     runs: {aether__batch.needs_plan: true}
     skips: {aether__batch.needs_plan: false}
   Prepare the host:
-    runs: {aether__host_plan.prepares_host: true}
-    skips: {aether__host_plan.prepares_host: false}
+    runs: {aether__host_plan.parts: [prepare_host]}
+    skips: {aether__host_plan.parts: []}
 
 roles/aether_plan/tasks/before_steps.yml:
   Update the keepers before the first member stops:
-    runs: {aether__host_plan.updates_keeper: true}
-    skips: {aether__host_plan.updates_keeper: false}
+    runs: {aether__host_plan.parts: [update_keeper]}
+    skips: {aether__host_plan.parts: []}
   Finish the step that an earlier run began:
-    runs: {aether__host_plan.finishes_step: true}
-    skips: {aether__host_plan.finishes_step: false}
+    runs: {aether__host_plan.parts: [finish_step]}
+    skips: {aether__host_plan.parts: []}
 
 roles/aether_plan/tasks/compare.yml:
   Look at the hosts of the other batches:
@@ -50,9 +50,6 @@ roles/aether_plan/tasks/confirm.yml:
   Confirm the change:
     runs: {aether__host_plan.confirmation: shop}
     skips: {aether__host_plan.confirmation: ''}
-  Scale the slices down for the members that stay:
-    runs: {aether__host_plan.lowers_counts: true}
-    skips: {aether__host_plan.lowers_counts: false}
   Save the state on the controller and the hosts:
     runs: {aether__plan.plan.save: true}
     skips: {aether__plan.plan.save: false}
@@ -64,29 +61,24 @@ roles/aether_plan/tasks/confirm.yml:
 
 roles/aether_plan/tasks/databases.yml:
   Sign in to the databases of the nodes:
-    runs: {aether__host_plan.starts_node: true, aether__host_plan.checks_new_hosts: false}
-    skips:
-      - aether__host_plan.starts_node: false
-      - aether__host_plan.checks_new_hosts: true
+    runs: {aether__host_plan.parts: [databases]}
+    skips: {aether__host_plan.parts: []}
 
 roles/aether_plan/tasks/for_play.yml:
   Verify the JAR, unless aether_install has just done that:
     runs: {aether__checked.is_inspected: null}
     skips: {aether__checked.is_inspected: true}
   Prepare the cluster:
-    runs: {aether__host_plan.prepares_cluster: true}
-    skips: {aether__host_plan.prepares_cluster: false}
+    runs: {aether__host_plan.parts: [prepare_cluster]}
+    skips: {aether__host_plan.parts: []}
   Keep the lock for your tasks, although nothing changes:
-    runs: {aether__host_plan.prepares_cluster: false}
-    skips: {aether__host_plan.prepares_cluster: true}
+    runs: {aether__host_plan.parts: []}
+    skips: {aether__host_plan.parts: [prepare_cluster]}
   Publish the order of the plan as a group:
     runs: {aether__batch.is_serial: false}
     skips: {aether__batch.is_serial: true}
 
 roles/aether_plan/tasks/further_checks.yml:
-  Read the nodes that were installed by hand:
-    runs: {aether_change: adopt}
-    skips: {aether_change: add}
   Check the hooks and the maintenance tasks:
     runs: {aether__host_plan.hook_files: [hook.yml], aether__host.active: true}
     skips:
@@ -104,36 +96,23 @@ roles/aether_plan/tasks/further_checks.yml:
     ignores_errors: always
 
 roles/aether_plan/tasks/further_preparation.yml:
-  Prepare a node that was installed by hand:
-    runs: {aether__host_plan.takes_over: true}
-    skips: {aether__host_plan.takes_over: false}
   Install Java, the user and the folders without the inventory's JAR:
     runs: {aether__host_plan.prepares_for_build: 0123456789ab}
     skips: {aether__host_plan.prepares_for_build: ""}
   Install nftables for the packet filter:
-    runs: {aether__host_plan.installs_nftables: true}
-    skips: {aether__host_plan.installs_nftables: false}
-  Prepare the certificates where a node starts:
-    runs: {aether__host_plan.needs_certificates: true}
-    skips: {aether__host_plan.needs_certificates: false}
+    runs: {aether__host_plan.parts: [nftables]}
+    skips: {aether__host_plan.parts: []}
   Copy the release that the members run:
     runs: {aether__host_plan.release_from: n2}
     skips:
       - aether__host_plan.release_from: ''
       - ansible_check_mode: true
   Keep needrestart from restarting the nodes:
-    runs: {aether__host_plan.has_node: true}
-    skips: {aether__host_plan.has_node: false}
+    runs: {aether__host_plan.parts: [needrestart]}
+    skips: {aether__host_plan.parts: []}
   Prepare the step of the old host:
-    runs: {aether__host_plan.hands_over: true}
-    skips: {aether__host_plan.hands_over: false}
-
-roles/aether_plan/tasks/hand_over.yml:
-  Start a scratch node on the new host while the old member still serves:
-    runs: {aether__first_step.node_id: n1-2}
-    skips:
-      - aether__first_step.node_id: null
-      - aether_scratch_node: false
+    runs: {aether__host_plan.parts: [hand_over]}
+    skips: {aether__host_plan.parts: []}
 
 roles/aether_plan/tasks/later_host.yml:
   Do the host's part of the planning:
@@ -143,15 +122,8 @@ roles/aether_plan/tasks/later_host.yml:
     runs: {aether__host_plan.hook_files: [hook.yml]}
     skips: {aether__host_plan.hook_files: []}
   Finish the step that an earlier run began:
-    runs: {aether__host_plan.finishes_step: true}
-    skips: {aether__host_plan.finishes_step: false}
-
-roles/aether_plan/tasks/lower_counts.yml:
-  Order the steps again, because a member that leaves was drained:
-    runs: {aether__room: {needs_new_plan: true}}
-    skips:
-      - aether__room: {needs_new_plan: false}
-      - aether__room: {}
+    runs: {aether__host_plan.parts: [finish_step]}
+    skips: {aether__host_plan.parts: []}
 
 roles/aether_plan/tasks/main.yml:
   Check the hosts of the play:
@@ -163,25 +135,22 @@ roles/aether_plan/tasks/main.yml:
     skips: {aether__due.is_prepared: true}
 
 roles/aether_plan/tasks/plan.yml:
-  Check adopted nodes, hooks and exporters:
-    runs: {aether__host_plan.has_further_checks: true}
-    skips: {aether__host_plan.has_further_checks: false}
-  Finish or undo an interrupted drain:
-    runs: {aether__host_plan.ends_drains: true}
-    skips: {aether__host_plan.ends_drains: false}
+  Check hooks and exporters:
+    runs: {aether__host_plan.parts: [further_checks]}
+    skips: {aether__host_plan.parts: []}
   Prepare a full restart or a replacement:
     runs:
-      - aether__host_plan.fences: true
+      - aether__host_plan.parts: [fence]
         aether_change: add
-      - aether__host_plan.fences: false
+      - aether__host_plan.parts: []
         aether_change: full_restart
-    skips: {aether__host_plan.fences: false}
+    skips: {aether__host_plan.parts: []}
   Check that roles can carry out the plan:
     runs: {aether__own_play: {hosts: [n1]}}
     skips: {aether__own_play: {}}
   Check the new hosts:
-    runs: {aether__host_plan.checks_new_hosts: true}
-    skips: {aether__host_plan.checks_new_hosts: false}
+    runs: {aether__host_plan.parts: [check_new_hosts]}
+    skips: {aether__host_plan.parts: []}
   Show or refuse the plan:
     accepts:
       - aether__plan.plan.refusals: []
@@ -191,19 +160,10 @@ roles/aether_plan/tasks/plan.yml:
       - aether__plan.plan.refusals: [no_majority]
       - aether__ready.ready: false
 
-roles/aether_plan/tasks/plan_again.yml:
-  Restore the instance counts if the new plan is refused:
-    runs: {aether__second_plan_at: 0}
-    skips: {aether__second_plan_at: 1769860800.5}
-
 roles/aether_plan/tasks/prepare_cluster.yml:
   Prepare the downtime, or confirm the change:
-    runs:
-      - aether__host_plan.saves_or_asks: true
-        aether__host_plan.lowers_counts: false
-      - aether__host_plan.saves_or_asks: false
-        aether__host_plan.lowers_counts: true
-    skips: {aether__host_plan.saves_or_asks: false}
+    runs: {aether__host_plan.parts: [confirm]}
+    skips: {aether__host_plan.parts: []}
   Renew the cluster's lock:
     runs:
       - aether__own_play: {hosts: [n1]}
@@ -215,8 +175,10 @@ roles/aether_plan/tasks/prepare_cluster.yml:
         aether__plan.plan.counts_last: {cart: 5}
     skips: {aether__own_play: {}}
   Update the keepers, and finish an earlier step:
-    runs: {aether__host_plan.acts_before_steps: true}
-    skips: {aether__host_plan.acts_before_steps: false}
+    runs:
+      - aether__host_plan.parts: [update_keeper]
+      - aether__host_plan.parts: [finish_step]
+    skips: {aether__host_plan.parts: []}
   Copy missing JARs of slices:
     runs: {aether__plan.plan.copies_jars: true, aether__changes_tls: false}
     skips:
@@ -225,24 +187,16 @@ roles/aether_plan/tasks/prepare_cluster.yml:
 
 roles/aether_plan/tasks/prepare_host.yml:
   Install Aether where a node starts:
-    runs: {aether__host_plan.installs: true}
-    skips: {aether__host_plan.installs: false}
-  Prepare certificates, an adoption or a replacement:
-    runs: {aether__host_plan.has_further_preparation: true}
-    skips: {aether__host_plan.has_further_preparation: false}
+    runs: {aether__host_plan.parts: [install]}
+    skips: {aether__host_plan.parts: []}
+  Prepare the host beyond the installation:
+    runs: {aether__host_plan.parts: [further_preparation]}
+    skips: {aether__host_plan.parts: []}
 
 roles/aether_plan/tasks/replace.yml:
   Refuse an unknown old host:
     accepts: {aether_old_host: old, groups: {all: [n1, old], aether_nodes: [n1]}}
     refuses: {aether_old_host: n1}
-  Refuse a new id in a cluster of three:
-    runs: {aether__old.last_id: null}
-    skips: {aether__old.last_id: n3-1}
-    accepts:
-      - aether_replace: n3
-        aether__members: [{id: n1}, {id: n2}, {id: n3}]
-      - aether__members: [{id: n1}, {id: n2}, {id: n4}, {id: n5}]
-    refuses: {aether_replace: n0}
   Refuse to stop a node that is not the member to replace:
     accepts: {aether__problem: ''}
     refuses: {aether__problem: It runs n2.}
@@ -260,8 +214,8 @@ roles/aether_plan/tasks/replace.yml:
       - aether__old.secret_digest: ''
     refuses: {aether_cluster_secret: other}
   Stop an old node that gets no step:
-    runs: {aether__host_plan.hands_over: false}
-    skips: {aether__host_plan.hands_over: true}
+    runs: {aether__host_plan.parts: []}
+    skips: {aether__host_plan.parts: [hand_over]}
 
 roles/aether_plan/tasks/state.yml:
   Refuse a downtime outside of aether_window:
@@ -291,7 +245,7 @@ roles/aether_plan/tasks/stop_old_member.yml:
         aether_after_member: hook.yml
     skips: {aether_before_member: null}
     succeeds: always
-  Lock the old host, so that its keeper does not undo the drain:
+  Lock the old host:
     runs: {aether_lock: null, ansible_check_mode: false}
     skips:
       - aether_lock: false

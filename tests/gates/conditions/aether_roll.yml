@@ -73,52 +73,22 @@ roles/aether_roll/tasks/plan_and_change.yml:
     runs: {aether__batch.has_step: true}
     skips: {aether__batch.has_step: false}
 
-roles/aether_roll/tasks/raise_counts.yml:
-  Raise the instance counts, as far as the remaining drains allow:
-    succeeds: always
-  Show which slices have not reached their count:
-    runs: {aether__counts_raised.failure: {kind: timeout}}
-    skips: {aether__counts_raised.failure: null}
-
 roles/aether_roll/tasks/reboot.yml:
   Note that the maintenance has succeeded:
     runs: {ansible_check_mode: false}
     skips: {ansible_check_mode: true}
   Gather the facts of the patched host for aether_after_member:
-    runs: {aether__member_step.after_hook: hook.yml}
-    skips: {aether__member_step.after_hook: ''}
+    runs: {aether__member_step.parts: [after_hook]}
+    skips: {aether__member_step.parts: []}
     succeeds: always
-
-roles/aether_roll/tasks/restart.yml:
-  Check the hooks:
-    runs: {aether__member_step.has_hooks: true}
-    skips: {aether__member_step.has_hooks: false}
-
-roles/aether_roll/tasks/restore_counts.yml:
-  Let the member's health check succeed:
-    runs: {aether__member_step.returns_after_restart: true}
-    skips: {aether__member_step.returns_after_restart: false}
-  Restore the instance counts that a drain has lowered:
-    succeeds: always
-  Show why the instance counts stay lowered:
-    runs: {aether__counts_restored.failure: {kind: timeout}}
-    skips: {aether__counts_restored.failure: null}
 
 roles/aether_roll/tasks/return.yml:
   Run the tasks of aether_after_member:
-    runs: {aether__member_step.after_hook: hook.yml}
-    skips: {aether__member_step.after_hook: ''}
-  Restore the instance counts, as the next drain has room:
-    runs: {aether__member_step.restores_counts_among: [n1, n2]}
-    skips: {aether__member_step.restores_counts_among: []}
-  Let the new member add capacity:
-    runs: {aether__member_step.raised_counts: {cart: 4}}
-    skips:
-      - aether__member_step.raised_counts: {}
-      - ansible_check_mode: true
+    runs: {aether__member_step.parts: [after_hook]}
+    skips: {aether__member_step.parts: []}
   Put the member back into the load balancer:
-    runs: {aether__member_step.returns_to_balancer: true}
-    skips: {aether__member_step.returns_to_balancer: false}
+    runs: {aether__member_step.parts: [enter_balancer]}
+    skips: {aether__member_step.parts: []}
   Remove the note of the unfinished step, except what this run cannot finish:
     runs:
       aether__member_step.unfinished_at_start: restart
@@ -127,83 +97,62 @@ roles/aether_roll/tasks/return.yml:
 
 roles/aether_roll/tasks/sequence.yml:
   Check the quorum before the change:
-    runs: {aether__member_step.quorum_before: [n1, n2, n3]}
-    skips: {aether__member_step.quorum_before: []}
+    runs: {aether__member_step.parts: [quorum_before]}
+    skips: {aether__member_step.parts: []}
   Renew the cluster's lock:
-    runs: {aether__member_step.renews_lock: true}
-    skips: {aether__member_step.renews_lock: false}
+    runs: {aether__member_step.parts: [renew_lock]}
+    skips: {aether__member_step.parts: []}
   Start a scratch node with the new configuration:
-    runs: {aether__member_step.tries_scratch_node: true}
-    skips: {aether__member_step.tries_scratch_node: false}
+    runs: {aether__member_step.parts: [scratch_node]}
+    skips: {aether__member_step.parts: []}
   Prepare the patches while the member still serves:
-    runs: {aether__member_step.reboot: true}
-    skips: {aether__member_step.reboot: false}
+    runs: {aether__member_step.parts: [reboot]}
+    skips: {aether__member_step.parts: []}
   Note that the step is unfinished:
-    runs: {aether__member_step.notes_start: true}
-    skips:
-      - aether__member_step.notes_start: false
-      - ansible_check_mode: true
+    runs: {aether__member_step.parts: [note_start]}
+    skips: {aether__member_step.parts: []}
   Take the member out of the load balancer:
-    runs: {aether__member_step.leaves_balancer: true}
-    skips: {aether__member_step.leaves_balancer: false}
+    runs: {aether__member_step.parts: [leave_balancer]}
+    skips: {aether__member_step.parts: []}
   Run the tasks of aether_before_member:
-    runs: {aether__member_step.before_hook: hook.yml}
-    skips: {aether__member_step.before_hook: ''}
+    runs: {aether__member_step.parts: [before_hook]}
+    skips: {aether__member_step.parts: []}
   Wait for a load balancer that the hook has told:
-    runs: {aether__member_step.waits_after_hook: true}
-    skips: {aether__member_step.waits_after_hook: false}
-  Drain the member:
-    runs: {aether__member_step.drains_first: true}
-    skips: {aether__member_step.drains_first: false}
-    fails: {aether__member_step.requires_drain: true, aether__drained.failed: true}
-    succeeds:
-      - aether__member_step.requires_drain: false
-      - aether__drained.failed: false
-  Show why the drain was refused:
-    runs: {aether__drained.failure: {kind: timeout}}
-    skips: {aether__drained.failure: null}
+    runs: {aether__member_step.parts: [balancer_delay]}
+    skips: {aether__member_step.parts: []}
   Change the member:
-    runs: {aether__member_step.changes_without_reboot: true}
-    skips: {aether__member_step.changes_without_reboot: false}
+    runs: {aether__member_step.parts: [change]}
+    skips: {aether__member_step.parts: []}
   Stop the member for patches and a reboot:
-    runs: {aether__member_step.reboot: true}
-    skips: {aether__member_step.reboot: false}
-  Continue in the other order if the new node cannot join first:
-    runs: {aether__member_step.has_short_list: true, aether__changed.falls_back: true}
-    skips:
-      - aether__member_step.has_short_list: false
-      - aether__changed.falls_back: false
+    runs: {aether__member_step.parts: [reboot]}
+    skips: {aether__member_step.parts: []}
   Start the keeper of a new member:
-    runs: {aether__member_step.starts_keeper: true}
-    skips: {aether__member_step.starts_keeper: false}
-  Undo the drains of a change that has failed:
-    runs: {aether__member_step.graceful: {mark: /mark}, aether__member_step.built_at: now}
-    skips:
-      - aether__member_step.graceful: {}
-      - aether__finished: now
-    succeeds: always
+    runs: {aether__member_step.parts: [start_keeper]}
+    skips: {aether__member_step.parts: []}
   End the maintenance of a member whose change has failed:
     runs: {aether__member_step.graceful: {mark: /mark}, aether__member_step.built_at: now}
     skips:
       - aether__member_step.graceful: {}
       - aether__finished: now
   Remove the note that a restart goes on with this member:
-    runs: {aether__member_step.ends_paused_restart: true}
-    skips: {aether__member_step.ends_paused_restart: false}
+    runs: {aether__member_step.parts: [end_pause]}
+    skips: {aether__member_step.parts: []}
 
 roles/aether_roll/tasks/step.yml:
   Wait for aether_pause and aether_window:
-    runs: {aether__member_step.waits: true}
-    skips: {aether__member_step.waits: false}
+    runs: {aether__member_step.parts: [wait]}
+    skips: {aether__member_step.parts: []}
   Drain and change the member, with its hooks and the load balancer:
     runs: {aether__member_step.is_plain: false}
     skips: {aether__member_step.is_plain: true}
   Change a member that needs none of that:
-    runs: {aether__member_step.is_plain_change: true}
-    skips: {aether__member_step.is_plain_change: false}
+    runs: {aether__member_step.is_plain: true, aether__member_step.parts: [change]}
+    skips:
+      - aether__member_step.is_plain: false
+      - aether__member_step.parts: []
   Check the quorum after the change:
-    runs: {aether__member_step.quorum_after: [n1, n2, n3]}
-    skips: {aether__member_step.quorum_after: []}
+    runs: {aether__member_step.parts: [quorum_after]}
+    skips: {aether__member_step.parts: []}
 
 roles/aether_roll/tasks/wait.yml:
   Wait for aether_pause:
@@ -211,7 +160,7 @@ roles/aether_roll/tasks/wait.yml:
       aether__member_step.play: 1
       hostvars.n1.aether_pause: '5'
       hostvars.n1.aether__plan.plan.change: restart
-      hostvars.n1.aether__plan.plan.steps: [{host: n2, number: 1, action: restart, drain: true}, {host: n1, number: 2, action: restart, drain: true}]
+      hostvars.n1.aether__plan.plan.steps: [{host: n2, number: 1, action: restart}, {host: n1, number: 2, action: restart}]
     skips: {hostvars.n1.aether_pause: null}
   Note when the restart began:
     runs: {aether__left.since: yesterday}

@@ -18,22 +18,15 @@ roles/aether_verify/tasks/complete.yml:
       - aether__health.failure.restart: [n2]
 
 roles/aether_verify/tasks/main.yml:
-  Restore the counts that graceful steps have lowered:
-    runs: {aether__run_end.restores_counts_first: true}
-    skips: {aether__run_end.restores_counts_first: false}
-    succeeds: always
   Restart members that only a restart helps:
     runs: {aether__run_end.stuck: [n2]}
     skips: {aether__run_end.stuck: []}
-  End the drains of this change:
-    runs: {aether__run_end.ends_drains: true}
-    skips: {aether__run_end.ends_drains: false}
   Set the instance counts and their minimums:
     runs: {aether__run_end.sets_counts: true}
     skips: {aether__run_end.sets_counts: false}
-  Repair the routes after a change:
-    runs: {aether__run_end.repairs_routes: true}
-    skips: {aether__run_end.repairs_routes: false}
+  Wait for the routes after a change:
+    runs: {aether__run_end.awaits_routes: true}
+    skips: {aether__run_end.awaits_routes: false}
   Check that no saved state, route or subscription is lost:
     runs: {aether__run_end.msg: A saved state was not restored.}
     skips: {aether__run_end.msg: ''}
@@ -48,16 +41,13 @@ roles/aether_verify/tasks/restart_stuck.yml:
   Announce the restart:
     runs: {aether__run_end.stuck: [n2]}
     skips: {aether__run_end.stuck: []}
-  Restart the first stuck member outside the load balancer:
-    runs: {aether__run_end.graceful_restarts: [n1]}
-    skips: {aether__run_end.graceful_restarts: [n2]}
   Restart the member:
-    runs: {aether__run_end.plain_restarts: [n1]}
-    skips: {aether__run_end.plain_restarts: [n2]}
+    runs: {aether__run_end.stuck: [n1]}
+    skips: {aether__run_end.stuck: [n2]}
   Restart members of the other batches:
     runs:
       aether__item.id: n2
-      aether__run_end.delegated_restarts: [n2]
+      aether__run_end.stuck: [n2]
       aether__item.host: h2
       aether__other_batches: [h2]
     skips:

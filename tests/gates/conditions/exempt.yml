@@ -11,9 +11,7 @@ exempt:
   - roles/aether_service/*
   - roles/aether_tls/*
   - playbooks/monitoring.yml
-  - playbooks/thresholds.yml
   # They leave the cluster as it is.
-  - playbooks/authority.yml
   - playbooks/tasks/cluster_access.yml
   - playbooks/capacity.yml
   - playbooks/check_inventory.yml

@@ -158,10 +158,9 @@ playbooks/save_state.yml:
     runs: {aether__seen.state: {blueprints: []}}
     skips: {aether__seen.state: {blueprints: [shop]}}
   Check that the saved state has the JAR of each slice:
-    refuses: {aether__saved.missing_jars: [cart], aether__saved.api: rc4, aether_state_allow: [blueprint]}
+    refuses: {aether__saved.missing_jars: [cart], aether_state_allow: [blueprint]}
     accepts:
       - aether__saved.missing_jars: []
-      - aether__saved.api: v1
       - aether_state_allow: [artifact]
 
 playbooks/tasks/announce_maintenance.yml:
@@ -179,20 +178,6 @@ playbooks/tasks/announce_maintenance.yml:
     skips: {aether_maintenance_tasks: null}
 
 playbooks/tasks/bootstrap_previous.yml:
-  Form the former cluster, unless an earlier try has:
-    runs:
-      - aether__try: 1
-        aether__has_majority.failed: false
-        aether__back.obstacle: ''
-      - aether__try: 2
-        aether__has_majority.failed: true
-    skips:
-      - aether__try: 2
-      - aether__back.obstacle: n2 is unreachable.
-  Stop the node for another try:
-    runs: {aether__try: 2}
-    skips: {aether__try: 1}
-    succeeds: always
   Check that the former cluster has its majority:
     ignores_errors: always
 
@@ -235,6 +220,9 @@ playbooks/tasks/rollback.yml:
   Fail if the former cluster cannot form:
     runs: {aether__back.obstacle: n2 is unreachable.}
     skips: {aether__back.obstacle: ''}
+  Form the former cluster:
+    runs: {aether__back.obstacle: ''}
+    skips: {aether__back.obstacle: n2 is unreachable.}
   Fail if too few former members have started:
     runs: {aether__back.obstacle: n2 is unreachable.}
     skips: {aether__back.obstacle: ''}

@@ -34,8 +34,8 @@ playbooks/deploy.yml:
 
 playbooks/migrations.yml:
   Take the cluster's lock:
-    runs: {aether__retry: orders, aether__baseline: ''}
-    skips: {aether__retry: ''}
+    runs: {aether_migration_retry: orders}
+    skips: {aether_migration_retry: null}
   Return the cluster's lock:
     runs: {aether__repairs: true}
     skips: {aether__repairs: false}
@@ -58,19 +58,11 @@ playbooks/scale_slices.yml:
       - aether_blueprint: shop.toml
       - aether_artifact: null
       - aether_instances: null
-  Restart members whose routes are forgotten, and continue:
-    runs:
-      - aether__scaled.restart: n2
-      - aether_graceful: true
-      - aether__scaled.failure.kind: routes_at_risk
-    skips:
-      - aether_graceful: false
-      - aether_drain: never
-      - aether__scaled.restart: null
-      - aether__scaled.failure.kind: timeout
-      - aether_window: '02:00-03:00'
-      - aether_pause: 5
-      - ansible_check_mode: true
+  Scale the slice or apply the blueprint:
+    fails: {aether__scaled.failed: true, aether__scaled.failure: null}
+    succeeds:
+      - aether__scaled.failed: false
+      - aether__scaled.failure: {kind: timeout}
   Fail if the last attempt has failed:
     runs: {aether__scaled.failure: {kind: timeout}}
     skips: {aether__scaled.failure: null}
@@ -79,24 +71,6 @@ playbooks/stop_old_member.yml:
   Stop the old member for good:
     runs: {aether__planned_on: n2}
     skips: {aether__planned_on: ''}
-
-playbooks/tasks/restart_for_routes.yml:
-  Restart a member, so that the others learn its routes again:
-    runs: {aether__to_restart: n1}
-    skips: {aether__to_restart: ''}
-  Restart the member:
-    runs: {aether__to_restart: n1}
-    skips: {aether__to_restart: n2}
-  Stop if a host has failed:
-    runs: {aether__failed_hosts: [n2]}
-    skips: {aether__failed_hosts: []}
-
-playbooks/tasks/scale.yml:
-  Scale the slice or apply the blueprint:
-    fails: {aether__scaled.failed: true, aether__scaled.failure: null}
-    succeeds:
-      - aether__scaled.failed: false
-      - aether__scaled.failure: {kind: timeout}
 
 playbooks/undeploy.yml:
   Check that an application is named:

@@ -41,10 +41,9 @@ STATES = {"join": "started", "stop": "stopped"}  # of aether_node; all other act
 
 @dataclass(frozen=True)
 class Graceful:
-    """How a member leaves the load balancers and is drained."""
+    """How a member leaves the load balancers."""
 
     mark: str  # the path of the maintenance mark
-    timeout: float = 0.0  # aether_drain_timeout
     keeper_port: int = 0  # 0 without a keeper
     delay: int = 0  # aether_balancer_delay
     checks: int = CHECKS_TO_RISE  # aether_balancer_checks
@@ -54,7 +53,6 @@ class Graceful:
         """Read an option. Before ansible-core 2.19, numbers from templates are texts."""
         return cls(
             mark=data["mark"],
-            timeout=float(data.get("timeout", cls.timeout)),
             keeper_port=int(data.get("keeper_port", cls.keeper_port)),
             delay=int(data.get("delay", cls.delay)),
             checks=int(data.get("checks", cls.checks)),
