@@ -181,8 +181,7 @@ full_restart:
     default: true
     description: >-
       Try the new JAR and configuration on an isolated, temporary node on each host. The playbooks
-      do that before a full restart stops any node, and before a member of 1.0.0-rc4 restarts with
-      new files.
+      do that before a full restart stops any node, and before a member restarts with new files.
   aether_go_back:
     type: bool
     default: true
@@ -193,7 +192,7 @@ full_restart:
     type: bool
     description: >-
       Whether the running nodes use TLS. Set it for the full restart that switches TLS on or off.
-      The default is the value of O(aether_tls). On 1.0.0-rc4, the playbooks find that out themselves.
+      The default is the value of O(aether_tls). Usually the playbooks find that out themselves.
 restore_state:
   aether_state_path:
     type: path
@@ -288,12 +287,6 @@ deploy:
     type: bool
     default: true
     description: Roll back to the previous version if the deployment fails.
-  aether_stand_in:
-    type: bool
-    default: true
-    description: >-
-      Let a temporary copy of the previous version serve while the new version replaces it, so that
-      hardly any request fails.
   aether_release_file:
     type: path
     description: >-
@@ -304,21 +297,14 @@ deploy:
     default: 600
     description: >-
       Seconds that the database migrations may take. The previous version serves in that time.
-  aether_allow_closed_routes:
-    type: bool
-    default: false
-    description: >-
-      Deploy even if the access control of the application's port would lock the users of a route
-      out, or would open a route for signed-in users to everybody. It never opens a route with a role.
   aether_deploy_allow:
     type: list
     elements: str
     default: []
     description: >-
-      Codes of refusals that you want treated as warnings, such as V(no_section) or V(lost_messages). A refusal names
+      Codes of refusals that you want treated as warnings, such as V(no_section). A refusal names
       this variable if it can be overridden. With V(baseline), you state that the table
-      C(aether_schema_history) has a row for each migration that was applied. V(open_route) lets everybody use the
-      routes for signed-in users, and belongs in the inventory, because restarts, restores and the keepers need it, too.
+      C(aether_schema_history) has a row for each migration that was applied.
   aether_allow_standby:
     type: bool
     default: false
@@ -388,12 +374,6 @@ scale_slices:
     description: >-
       Allow all slices of the blueprint to be down for some seconds. O(aether_prune) needs that, and
       O(aether_rollback_on_failure) needs it to remove slices that were new.
-  aether_allow_lost_routes:
-    type: bool
-    default: false
-    description: >-
-      Let C(scale_slices) lower an instance count even if some members may then answer 404 for some
-      seconds, because they lose routes.
   aether_allow_swap:
     type: bool
     default: false
@@ -425,29 +405,12 @@ scale_slices:
     description: >-
       Seconds that C(scale_slices) waits at each stage, for example until the new instances are
       active.
-  aether_cli:
-    type: str
-    default: aether-cli
-    description: >-
-      Only for the runbook's API. The name or path of the program on the controller that scales
-      slices.
 migrations:
   aether_migration_retry:
     type: str
     description: >-
       Run the failed migration of this database again. Name its configuration section, such as
       C(database.stock).
-  aether_migration_baseline:
-    type: str
-    description: >-
-      Set the cluster's record of this database to O(aether_migration_version), and mark it as
-      completed. The database is not changed, so this needs O(aether_deploy_allow=baseline). It is
-      refused on 1.0.0-rc4.
-  aether_migration_version:
-    type: int
-    description: >-
-      The version for O(aether_migration_baseline). Give the highest one in the table
-      C(aether_schema_history). The default is the version that the cluster shows.
 uninstall:
   aether_remove_states:
     type: bool

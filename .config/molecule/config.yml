@@ -15,8 +15,7 @@ provisioner:
   name: ansible
   env:
     ANSIBLE_COLLECTIONS_PATH: "${MOLECULE_PROJECT_DIRECTORY}/.dev/collections"
-    ANSIBLE_CALLBACK_PLUGINS: "${MOLECULE_PROJECT_DIRECTORY}/tests/sandbox/callback"
-    XDG_STATE_HOME: "${MOLECULE_EPHEMERAL_DIRECTORY}/state"  # notes about drains: another pool may have had the same addresses
+    XDG_STATE_HOME: "${MOLECULE_EPHEMERAL_DIRECTORY}/state"
   playbooks:
     create: ../shared/create.yml
     destroy: ../shared/destroy.yml

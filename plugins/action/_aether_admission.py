@@ -13,7 +13,6 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.basics.release import RC4
 from ..module_utils.host.system.threads import ask_at_once
 from ..plugin_utils.ansible_compat.connections import variables_to_connect
 from ..plugin_utils.ansible_compat.remote_host import other_host
@@ -36,7 +35,7 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         inventory = Inventory(task_vars, self._templar.template)
         run = RunState(inventory.hostvars, inventory.here.host)
-        if not run.is_planned or run.plan.generation != RC4:
+        if not run.is_planned:
             return {"changed": False}
         visits = PHASES[self._task.args["phase"]](inventory, run)
         if self._task.check_mode:

@@ -11,17 +11,13 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.basics.release import RC4
 from ..module_utils.host.inspection import OPTIONS
 from ..plugin_utils.ansible_compat.connections import use_pipelining
-from ..plugin_utils.credentials.next_start import generation_of, refusals
-from ..plugin_utils.credentials.proof import Proof
-from ..plugin_utils.hosts.disks import HostDisks
+from ..plugin_utils.credentials.next_start import refusals
 from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import refusing, value_of
-from ..plugin_utils.operation_action import options_of_environment
-from ..plugin_utils.render.node_files import certificate_files, key_files, secrets_file
+from ..plugin_utils.render.node_files import key_files
 from ..plugin_utils.run_state import HostResults
 
 
@@ -46,32 +42,22 @@ class ActionModule(ActionBase):
             return seen
         if failure := failure_of_visit(inventory, seen):
             return {**failure, "refused": True}
-        access = {**inventory.access(), **options_of_environment(self)}
-        proof = Proof(inventory, access, {variables.host: seen}, HostDisks(self, inventory).ask)
-        if refusal := next(refusals(inventory, seen, proof), None):
+        if refusal := next(refusals(inventory, seen), None):
             message = f"No credentials were written on {variables.host}. {refusal.sentence}"
             return {"failed": True, "refused": True, "msg": with_code(message, refusal.code)}
-        user = value_of("aether_user", variables)
         group = variables["aether_user_group"] if seen["group_exists"] else seen["default_group"]
         return {
             "changed": False,
             "runs": seen["active"],
-            "has_key_files": generation_of(inventory, seen) == RC4,
             # Until aether_install has run. The start of the node corrects it.
-            "owner": user if seen["user_exists"] else "root",
             "group": group if seen["user_exists"] else "root",
         }
 
     def _write(self, inventory: Inventory, task_vars: Any) -> Data:
         variables = inventory.here
-        given = self._task.args
-        certificates = certificate_files(variables, given["owner"], given["group"])
-        secrets = [secrets_file(variables)]
-        if given.get("has_key_files"):
-            secrets = key_files(variables, given["group"])
         options = {
             "service": value_of("aether_service_name", variables),
-            "files": [*secrets, *certificates],
+            "files": key_files(variables, self._task.args["group"]),
             "for_next_start": True,
             "report": False,
         }

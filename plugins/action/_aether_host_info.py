@@ -26,7 +26,6 @@ from ..plugin_utils.hosts.identity_gate import failure_of_visit
 from ..plugin_utils.inventory.backup_option import backup_option
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.delegation import inventory_of
-from ..plugin_utils.render import generations
 from ..plugin_utils.render.node_files import databases_of
 from ..plugin_utils.report.task_results import module_of
 from ..plugin_utils.run_state import HostResults
@@ -108,13 +107,10 @@ def limits_of(database: Database) -> Data:
 def databases(inventory: Inventory) -> Data:
     """The databases of the node on this host, with the connections of all members."""
     variables = inventory.variables_of(inventory.here.host)
-    looks = [HostResults(node).any_facts for node in inventory.nodes]
-    named = generations.of_inventory(variables, looks).get("generation")
-    generation = named or generations.of_hosts(looks)
-    own, connections = databases_of(variables, generation), Counter[Any]()
+    own, connections = databases_of(variables), Counter[Any]()
     others = map(inventory.variables_of, HostResults(inventory.here).hosts_of_other_cluster)
     for node in (*inventory.nodes, *others) if own else ():
-        for one in databases_of(node, generation):
+        for one in databases_of(node):
             for limit in limits_of(one).items():
                 connections[limit] += one.connections
     found = [

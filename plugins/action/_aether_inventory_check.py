@@ -23,10 +23,10 @@ from ..module_utils.operations.members.plan.steps import UPGRADES
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
 from ..plugin_utils.core_version import too_old
-from ..plugin_utils.hosts.inventory_jar import refusal_of_change
+from ..plugin_utils.hosts.inventory_jar import refusal_of_april, refusal_of_change
 from ..plugin_utils.hosts.shared_values import refusal_of_differences
 from ..plugin_utils.inventory import ignored_input as check
-from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
+from ..plugin_utils.inventory.cluster import Inventory, members, needed
 from ..plugin_utils.inventory.cluster_group import GROUP, given_by_command
 from ..plugin_utils.inventory.command_line import Command
 from ..plugin_utils.inventory.controller_files import role_folders, wrong_files
@@ -97,6 +97,10 @@ class ActionModule(ActionBase):
             self._warnings += command.warnings
             if only_command:
                 return
+            is_uninstall = HostResults(self._inventory.here).playbook == "uninstall"
+            if not is_uninstall and (refusal := refusal_of_april(self._inventory.nodes)):
+                yield refusal
+                return
             self._only_reads = command.is_own and set(command.plays) <= set(READING_PLAYBOOKS)
             strict = set(command.plays).difference(WATCHING_PLAYBOOKS)
             self._wishes = wishes_of(strict if command.is_own else ())
@@ -109,8 +113,7 @@ class ActionModule(ActionBase):
             yield from self._of_variables(playbooks, command.plays)
 
     def _of_variables(self, playbooks: Any, plays: list[str]) -> Iterator[str]:
-        groups = self._inventory.groups
-        others = [host for name in (RETIRED, "aether_monitoring") for host in groups.get(name, ())]
+        others = self._inventory.groups.get("aether_monitoring", ())
         translation = Translation(self._inventory, [*self._hosts, *others])
         self._result["role_folders"] = role_folders(self._inventory, playbooks)
         translation.correct_forms()

@@ -13,7 +13,6 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.hosts.identity_gate import failure_of_visit
-from ..plugin_utils.inventory.app_access import is_public
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import refusing
 from ..plugin_utils.render.next_start import next_start
@@ -29,11 +28,7 @@ class ActionModule(ActionBase):
             return failure
         options = refusing(next_start)(inventory)
         if self._task.args["state"] == "checked":
-            return {
-                "changed": False,
-                "node": options["node_id"],
-                "is_public": is_public(inventory.here),
-            }
+            return {"changed": False}
         return RemoteHost(self, task_vars).run_task(
             self, "pragmatica.aether._aether_service", options
         )

@@ -21,7 +21,7 @@ from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import raw_variables
 from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.core_version import too_old
-from ..plugin_utils.hosts.inventory_jar import jar_of
+from ..plugin_utils.hosts.inventory_jar import jar_of, refusal_of_april
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
 from ..plugin_utils.inventory.role_scope import CLUSTER_ROLES, RoleScope, read_by
@@ -96,6 +96,8 @@ class ActionModule(ActionBase):
 
     def _refusals(self, translation: Translation, scope: RoleScope) -> Iterator[str]:
         """Each relies on the absence of those before it."""
+        if refusal := refusal_of_april([self._variables]):
+            yield refusal
         names = sorted(read_by(self._role))
         wrong = wrong_variables([self._variables], names)
         if wrong and self._role != "aether_preflight":  # it lists them among its findings

@@ -9,7 +9,7 @@ DOCUMENTATION = r"""
 module: _aether_admission
 short_description: Private - keep the admission adapter and its list of members
 description:
-  - On Aether 1.0.0-rc4, roles run it once for the cluster. Its action plugin visits each host that
+  - Roles run it once for the cluster. Its action plugin visits each host that
     lacks something, and sets all options but O(phase).
 options:
   phase:

@@ -15,11 +15,8 @@ options:
     type: str
     choices: [proven, written]
     default: proven
-  owner:
-    description: The owner of the private key.
-    type: str
   group:
-    description: The group of the certificate files.
+    description: The group of the key files.
     type: str
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

@@ -43,6 +43,10 @@ from ..module_utils.basics.options import options
 from ..module_utils.host.filter_change import FilterChange
 from ..module_utils.host.firewall.admission import Admission
 from ..module_utils.host.firewall.state import read_filter, remove_filter
+from ..module_utils.host.installed.running import refuse_april
+from ..module_utils.host.jars.node_jar import releases_of_unit
+from ..module_utils.host.system.machine import read_text
+from ..module_utils.host.system.unit import UNIT
 
 STATES = ("read", "counted", "loaded", "widened", "guests", "absent")
 ARGUMENT_SPEC = options(service="aether", state=STATES, admission={})
@@ -53,6 +57,8 @@ def main() -> None:
     service = module.params["service"]
     state = module.params["state"]
     admission = Admission(**module.params["admission"])
+    if state != "read":
+        refuse_april(module, releases_of_unit(read_text(UNIT % service)))
     change = FilterChange(module)
     result = {}
     try:

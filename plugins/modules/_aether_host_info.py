@@ -11,6 +11,7 @@ short_description: Private - gather facts about Aether on a host
 description:
   - Returns Java, user, directories, versions, service, peer list, the running process, and the load
     of the host. Changes nothing, and needs no library.
+  - Fails on a host with an April build of Aether.
 options:
   refuse_standby:
     description: Whether to fail if a switchover has left the node without traffic.
@@ -37,7 +38,7 @@ from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
 from ..module_utils.basics.standby import Standby
 from ..module_utils.host.inspection import OPTIONS, inspect_host
-from ..module_utils.host.installed.running import refuse_foreign
+from ..module_utils.host.installed.running import refuse_april, refuse_foreign
 from ..module_utils.host.jars.node_jar import of_jar
 
 ARGUMENT_SPEC = {**OPTIONS, **options(refuse_foreign=False, refuse_standby=False)}
@@ -46,6 +47,7 @@ ARGUMENT_SPEC = {**OPTIONS, **options(refuse_foreign=False, refuse_standby=False
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     state = inspect_host(module)
+    refuse_april(module, state.jar_releases)
     if module.params["refuse_foreign"]:
         refuse_foreign(module, state.foreign)
         jar = of_jar(module.params["install_dir"] + "/current/aether-node.jar")

@@ -24,19 +24,10 @@ options:
     description: Port of the keeper. It is among C(ports) if the host gets a keeper.
     type: int
     default: 9186
-  api:
-    description: The API of the nodes. With V(runbook), hosts get no keeper.
-    type: str
-    default: auto
   app_http_port:
     description: Port of the application's HTTP.
     type: int
     default: 8070
-  cluster_protocol:
-    description: V(quic), or V(tcp) for Aether versions before QUIC.
-    type: str
-    choices: [quic, tcp]
-    default: quic
   listen:
     description: Seconds for which a process listens on the free ports, at most. It only answers
       test packets. V(0) starts none.
@@ -82,8 +73,7 @@ ARGUMENT_SPEC = {
     **NEEDS,
     **options(java_package="openjdk-25-jre-headless"),
     **options(cluster_port=8090, management_port=8080, app_http_port=8070),
-    **options(keeper_port=9186, api="auto"),
-    **options(cluster_protocol=("quic", "tcp"), listen=0.0, askers=1),
+    **options(keeper_port=9186, listen=0.0, askers=1),
 }
 
 
@@ -96,7 +86,7 @@ def keeper_ports(module: Any) -> list[dict[str, Any]]:
     """The port of the keeper with the process that uses it, if the host gets a keeper."""
     given = module.params
     port = Port(KEEPER, "tcp", given["keeper_port"])
-    if not given["keeper"] or given["api"] == "runbook" or not 1 <= port.port <= 65535:
+    if not given["keeper"] or not 1 <= port.port <= 65535:
         return []
     unit = properties(module, given["keeper_service_name"])
     return [{**port._asdict(), **service.use_of(port.protocol, port.port, unit)}]

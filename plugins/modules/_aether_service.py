@@ -180,7 +180,7 @@ options:
         type: dict
         default: {}
   identity:
-    description: Start a node of 1.0.0-rc4 as one of the founders of a new cluster.
+    description: Start a node as one of the founders of a new cluster.
     type: dict
     suboptions:
       node_id:
@@ -194,28 +194,10 @@ options:
         default: []
   launcher:
     description:
-      - Without O(state), whether the launcher of a node of 1.0.0-rc4 may start it again.
+      - Without O(state), whether the launcher of a node may start it again.
       - V(paused) ends after 200 s. A stop holds the launcher until a start.
     type: str
     choices: [armed, paused]
-  process:
-    description:
-      - A node that runs without systemd, as M(pragmatica.aether._aether_adopt_info) returns it.
-      - If it still runs, it is ended after the files are written, before the service changes.
-    type: str
-    default: ""
-  replace_foreign:
-    description: Write a unit or configuration of the collection over a file that others have
-      written. Without this, the module fails before it changes anything.
-    type: bool
-    default: false
-  soon:
-    description:
-      - Whether the node asks the others for the cluster's state sooner than usual. This is for
-        clusters with frequent writes, which would leave it out of
-        sync. It applies until the service is changed without this option.
-    type: bool
-    default: false
   lock:
     description:
       - The cluster's lock. It is renewed on this host before anything is changed. If this run has
@@ -260,7 +242,6 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 EXAMPLES = "\n# Private.\n"
 
 import os
-from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -278,12 +259,12 @@ from ..module_utils.host.installed.launcher_files import (
     LauncherFiles,
     has_launcher,
 )
-from ..module_utils.host.installed.running import overwritten, refuse_foreign
+from ..module_utils.host.installed.running import overwritten, refuse_april, refuse_foreign
 from ..module_utils.host.installed.secret_files import remove_secrets
-from ..module_utils.host.installed.service import end, ended, last_start, secrets
+from ..module_utils.host.installed.service import ended, last_start, secrets
 from ..module_utils.host.installed.written_files import FILE, WrittenFiles
+from ..module_utils.host.jars.node_jar import releases_of_unit
 from ..module_utils.host.notes.locking import change_lock
-from ..module_utils.host.notes.notes import SOON
 from ..module_utils.host.system.liveness import keeper_hangs
 from ..module_utils.host.system.machine import read_text
 from ..module_utils.host.system.unit import UNIT, UNMASK, is_masked, properties
@@ -306,14 +287,14 @@ SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **op
 ARGUMENT_SPEC = {
     "state": {"choices": list(COMMANDS)},
     "launcher": {"choices": ["armed", "paused"]},
-    **options(enabled=bool, replace_foreign=False, restart_on_change=False),
+    **options(enabled=bool, restart_on_change=False),
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
     "snapshot": {"type": "dict", "options": SNAPSHOT},
     "identity": {"type": "dict", "options": {**required(node_id="str"), **options(peers=[])}},
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
-    **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
-    **options(process="", purge=False, remove_secrets=False, for_next_start=False),
+    **options(service="aether", node_id="", release="", former=False, report=True),
+    **options(purge=False, remove_secrets=False, for_next_start=False),
     **options(cluster_port=8090, management_port=8080, timeout=30.0, settle=0.5),
 }
 
@@ -421,9 +402,10 @@ def main() -> None:
     given, is_real = module.params, not module.check_mode
     service, state = given["service"], given["state"]
     os.umask(0o022)  # new folders have no other mode
+    refuse_april(module, releases_of_unit(read_text(UNIT % service)))
     if given["node_id"]:
         check_node(module, service, given["node_id"])
-    if not (given["replace_foreign"] or given["former"]):
+    if not given["former"]:
         refuse_foreign(module, overwritten(given["files"]))
     if is_masked(service) and overrides_mask(module):
         text = f"No changes were made on this host: {service} is masked. {UNMASK % service}"
@@ -445,13 +427,6 @@ def main() -> None:
     if given["identity"] and not is_launched and os.path.exists(UNIT % service):
         unit = with_identity(read_text(UNIT % service), **given["identity"])
         files.replace(UNIT % service, {"content": unit, "mode": 0o644})
-    if state and is_real and given["process"]:
-        end(given["process"])
-    if state and is_real:
-        soon = Path(SOON % service)
-        soon.unlink(missing_ok=True)
-        if given["soon"]:
-            soon.touch()
     if state == "started" and given["restart_on_change"] and keeper_hangs(service):
         state = "restarted"
         if is_real:  # systemd stops no frozen unit. An older one lacks the command

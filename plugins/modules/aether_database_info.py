@@ -50,7 +50,7 @@ options:
         default: 0
         version_added: 0.5.0
       host:
-        description: Wins over the host in O(databases[].async_url), as on a node.
+        description: Wins over the host in O(databases[].async_url).
         type: str
         default: ""
         version_added: 0.5.0

@@ -19,7 +19,7 @@ class HostsAction(OperationAction):
         return for_plan(inventory)
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
-        prepared = {"retired": inventory.retired(), **arguments}
+        prepared = dict(arguments)
         if "hosts" not in arguments:
             prepared["hosts"] = plain(self.hosts(arguments, inventory))
         return prepared

@@ -27,7 +27,7 @@ AS_IN_ROLL = "&as_in_roll\n        type: raw\n        description: See role C(ae
 # Role -> the variables of other roles that it reads, without aether_.
 SHARED = {
     "aether_install": "java user user_group install_dir config_dir data_dir service_name",
-    "aether_preflight": """allow_even node_id cluster_port management_port app_http_port environment
+    "aether_preflight": """node_id cluster_port management_port app_http_port environment
         heap gc java java_version java_install java_package jar jar_url jar_sha256 user user_group
         install_dir config_dir data_dir service_name""",
     "aether_tls": "node_id user user_group config_dir",

@@ -6,7 +6,7 @@
 # A name with * stands for all variables that match it.
 - title: The variables that most people need
   introduction: >-
-    A first cluster needs only `aether_jar`, and on 1.0.0-rc4 also `aether_cluster_secret`. Read
+    A first cluster needs only `aether_jar` and `aether_cluster_secret`. Read
     the others before you go to production.
   variables:
     - aether_jar
@@ -100,24 +100,9 @@
     - aether_access_dir
     - aether_tls_trust_path
     - aether_validate_certs
-
-- title: Certificate files
-  introduction: >-
-    You need these only for nodes with [the runbook's API](tls.md#api-of-the-runbook).
-  variables:
-    - aether_tls_ca
-    - aether_tls_cert
-    - aether_tls_key
     - aether_ca_path
     - aether_client_cert
     - aether_client_key
-    - aether_tls_own_ca
-    - aether_tls_ca_passphrase
-    - aether_tls_ca_name
-    - aether_tls_ca_days
-    - aether_tls_days
-    - aether_tls_renew_days
-    - aether_tls_cryptography_package
 
 - title: Adding, removing and replacing members
   introduction: >-
@@ -127,13 +112,9 @@
     - aether_remove
     - aether_remove_dead
     - aether_purge
-    - aether_keep_lists
     - aether_replace
     - aether_old_host
     - aether_confirm_dead
-    - aether_allow_even
-    - aether_allow_small
-    - aether_allow_large
     - aether_allow_overload
     - aether_allow_data_loss
     - aether_change
@@ -149,7 +130,6 @@
     - aether_pause
     - aether_report_dir
     - aether_ready_timeout
-    - aether_sync_attempts
 
 - title: Load balancers, drains and hooks
   introduction: >-
@@ -160,8 +140,6 @@
     - aether_before_member
     - aether_after_member
     - aether_drain
-    - aether_make_room
-    - aether_drain_allow
     - aether_drain_timeout
 
 - title: Patches and reboots
@@ -206,11 +184,9 @@
     - aether_healthy_deadline
     - aether_revert_after
     - aether_auto_revert
-    - aether_stand_in
     - aether_release_file
     - aether_prune
     - aether_allow_downtime
-    - aether_allow_closed_routes
     - aether_allow_standby
     - aether_deploy_allow
 
@@ -221,8 +197,6 @@
   variables:
     - aether_migration_timeout
     - aether_migration_retry
-    - aether_migration_baseline
-    - aether_migration_version
 
 - title: The playbook `scale_slices`
   introduction: >-
@@ -232,11 +206,9 @@
     - aether_instances
     - aether_rollback_on_failure
     - aether_scale_timeout
-    - aether_allow_lost_routes
     - aether_allow_swap
     - aether_allow_unplaceable
     - aether_allow_starting
-    - aether_cli
 
 - title: Saving and restoring the state
   introduction: >-
@@ -301,7 +273,6 @@
     - aether_preflight_key_role
     - aether_preflight_wait
     - aether_preflight_listen
-    - aether_cluster_protocol
     - aether_leaving
 
 - title: Status, support bundles and rehearsals
@@ -327,9 +298,8 @@
     - aether_lock_path
     - aether_doing
 
-- title: Adopting and uninstalling
+- title: Uninstalling
   introduction: >-
-    See [Adopt an existing cluster](adopt.md) and [Uninstall](uninstall.md).
+    See [Uninstall](uninstall.md).
   variables:
-    - aether_adopt_accept
     - aether_remove_states

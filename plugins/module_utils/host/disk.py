@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import base64
 import io
-import json
 import os
 import subprocess
 import zipfile
@@ -24,7 +23,6 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from ..basics.errors import Data
-from .installed.credentials import running_credentials
 from .jars.archive import HEAD, SLICE_MANIFESTS, UnfitJar, opened
 from .jars.jar_folder import JarFolder, path_of
 from .notes.notes import DRAINS, OF_JOBS
@@ -45,9 +43,6 @@ class Disk(JarFolder):
     def configuration(self) -> str:
         """The text of aether.toml. It may have secrets."""
         return Path(self.config, "aether.toml").read_text(encoding="utf-8", errors="replace")
-
-    def credentials(self) -> Data:
-        return running_credentials(self.service, self.config)
 
     def read_manifests(self, artifacts: Iterable[str]) -> dict[str, str]:
         """By artifact, a JAR with nothing but its manifests, in base64. Skips unreadable ones."""
@@ -73,13 +68,6 @@ class Disk(JarFolder):
                 with suppress(OSError, ValueError):
                     found.append(path.read_text(encoding="utf-8"))
         return found
-
-    def write_drain(self, note: Data) -> None:
-        path = Path(self.data, DRAINS, quote(note["node"], safe="") + ".json")
-        with as_user(self._owner):
-            path.parent.mkdir(exist_ok=True)
-            path.parent.chmod(0o750)  # the keeper reads them, through the node's group
-            write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o640)
 
     def has_intents(self, folder: str | None) -> bool:
         """Whether a drain that ran on this host has left a note. See alpha/instances/intents.py."""

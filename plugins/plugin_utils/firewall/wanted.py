@@ -19,7 +19,7 @@ from ..inventory.variables import value_of
 from ..run_state import HostResults, RegisteredPlan
 from .filter_hosts import known_state
 
-PORTS = ("cluster_port", "cluster_protocol", "management_port", "app_http_port")
+PORTS = ("cluster_port", "management_port", "app_http_port")
 
 
 class WantedFilters:
@@ -39,9 +39,8 @@ class WantedFilters:
 
     @cached_property
     def running(self) -> list[str]:
-        """The hosts whose nodes ran at the inspection. One that is adopted may have no service."""
-        adopted = HostResults(self._inventory.here).adopted_nodes
-        return [host for host in self.members if self.inspected(host).active or host in adopted]
+        """The hosts whose nodes ran at the inspection."""
+        return [host for host in self.members if self.inspected(host).active]
 
     @cached_property
     def client_hosts(self) -> list[str]:

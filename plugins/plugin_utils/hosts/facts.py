@@ -7,19 +7,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from typing import Any
 
 from ansible.errors import AnsibleError
 
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
-from ...module_utils.generations.nodes import api_of
-from ...module_utils.host.config.node import Membership
-from ...module_utils.host.jars.node_jar import generation_on
-from ...module_utils.operations.members.plan.steps import UPGRADES
 from ..ansible_compat.running_task import running_task
-from ..inventory.app_access import is_public
 from ..inventory.cluster import (
     Inventory,
     cluster_name,
@@ -28,7 +22,6 @@ from ..inventory.cluster import (
     wrong_members,
 )
 from ..inventory.download_url import shown
-from ..inventory.graceful import is_graceful
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
     HostVariables,
@@ -36,18 +29,17 @@ from ..inventory.variables import (
     value_of,
     wrong_variables,
 )
-from ..render import generations
 from ..render.node_files import node_findings
 from ..render.wanted_node import wanted_node
 from ..run_state import HostResults
 from .identity_gate import own_names
-from .inventory_jar import is_needed, jar_of, jar_problem, jar_to_check
+from .installed_ids import installed_id, with_names
+from .inventory_jar import is_needed, jar_of, jar_problem, jar_to_check, release_of_inventory
 
 # What the preflight compares with the hosts, without the beginning "aether_".
 WANTED = (
     "app_http_port",
     "cluster_port",
-    "cluster_protocol",
     "disk_mb",
     "heap",
     "jar",
@@ -62,16 +54,14 @@ WANTED = (
 )
 
 
-def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Data]:
-    """The option ``hosts``, which cluster/members/host.py reads. ``seen`` is the result of the visit.
+def for_plan(inventory: Inventory, check: bool = False, _shim: str = "") -> list[Data]:
+    """The option ``hosts``, which cluster/members/host.py reads.
 
-    ``check``: whether to add ``errors`` for this ``change``, and ``wanted``.
+    ``seen`` is the result of the visit. ``check``: whether to add ``errors`` and ``wanted``.
     """
-    retired, found = inventory.retired_members(), members_of(inventory.nodes)
+    found = members_of(inventory.nodes)
     looks = [HostResults(node).inspection for node in inventory.nodes]
-    names = [member["id"] for member in found + retired]
-    to_be = Membership(names)
-    of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
+    names = [member["id"] for member in found]
     chosen = HostResults(inventory.here).hosts_to_plan
     running = running_task()
     needs_jar = is_needed(inventory.variable("aether_change"), looks)
@@ -83,49 +73,41 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         problem = jar_problem(variables)
         goes_without = bool(problem) and not needs_jar
         checksum = "" if goes_without else jar_of(variables)["sha256"]
-        named = {} if goes_without else generations.of_inventory(variables, looks)
-        starts = of_hosts or named.get("generation") or generation_on(seen)
-        errors = wrong_settings(variables, starts, to_be) if check else []
+        named = {} if goes_without else release_of_inventory(variables, looks)
+        errors = setting_errors(variables, names) if check else []
         if problem and needs_jar:
             errors.append(problem)
-        drain = None if variables.wrong("aether_drain") else variables.get("aether_drain")
         member.update(
             in_play=variables.host in (chosen or inventory.play_hosts()),
             seen=seen if "active" in seen else {},
             wanted_release=(installed or checksum)[:12].lower(),
-            installed_id=generations.installed_id(seen),
+            installed_id=installed_id(seen),
             own_names=own_names(variables),
             wanted_jar=named,
-            wanted_generation=named.get("generation", ""),
             installed=bool(installed),
-            adoption=results.adopted_nodes.get(member["host"]),
-            retired=False,
             errors=errors,
-            graceful=not (errors or variables.wrong("aether_drain")) and is_graceful(variables),
-            must_drain=drain == "always",
-            tries_drain=drain == "when_possible",
+            graceful=not errors and value_of("aether_graceful", variables),
             keeper_port=0 if errors else value_of("aether_keeper_port", variables),
             has_hooks=any(variables.get(f"aether_{when}_member") for when in ("before", "after")),
             has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
         )
         if check and not errors:
             member.update(_for_later_steps(variables, member["graceful"]))
-            member.update(is_public=is_public(variables), cluster=cluster_name(variables))
+            member["cluster"] = cluster_name(variables)
             member["runs_tasks_first"] |= bool(chosen and running and running.has_other_tasks)
         if HostResults(inventory.here).is_rolling_reboot and results.maintenance:
             member["maintenance"] = maintenance_in_words(results.maintenance)
         if check and not errors and "digests" in seen:
-            with suppress(ValueError):  # the variables may fit only the generation that starts
-                member["wanted"] = wanted_node(variables, member["id"], seen, found)
+            member["wanted"] = wanted_node(variables, member["id"], seen)
         if "wanted" in member and changes_keys(seen, member["wanted"]):
-            member["lockout"] = lockout(inventory, variables, starts, is_rotation=True)
+            member["lockout"] = lockout(inventory, variables, is_rotation=True)
         elif check and not errors and not any(look.get("active") for look in looks):
-            member["lockout"] = lockout(inventory, variables, starts)  # no member can be asked
-    return found + [{**member, "retired": True} for member in retired]
+            member["lockout"] = lockout(inventory, variables)  # no member can be asked
+    return found
 
 
 def _for_later_steps(variables: HostVariables, has_graceful_step: bool) -> Data:
-    """What later_refusals.py and changed_settings.py of operations/members need of the host."""
+    """What later_refusals.py and changed_settings.py of the plan need of the host."""
     own_tasks = ["aether_before_member"]
     if HostResults(variables).maintenance:
         own_tasks.append("aether_maintenance_tasks")
@@ -133,8 +115,6 @@ def _for_later_steps(variables: HostVariables, has_graceful_step: bool) -> Data:
         value_of(name, variables) for name in ("aether_keeper", "aether_balancer_checks")
     )
     return {
-        "makes_room": value_of("aether_make_room", variables),
-        "drain_allow": value_of("aether_drain_allow", variables),
         "checks_application": bool(variables.get("aether_check_path")),
         "watches_balancer": is_watched,
         "keeper_answers_locally": bool(HostResults(variables).running_keeper),
@@ -185,35 +165,35 @@ def for_status(inventory: Inventory) -> list[Data]:
         variables = inventory.variables_of(member["host"])
         seen = HostResults(variables).inspection
         not_seen = "ssh has timed out" if seen.get("timedout") else seen.get("not_seen", "")
-        member.update(seen={}, not_seen=not_seen, in_play=True, retired=False)
+        member.update(seen={}, not_seen=not_seen, in_play=True)
         if "digests" not in seen:
             continue
-        member["installed_id"] = generations.installed_id(seen)
+        member["installed_id"] = installed_id(seen)
         member["own_names"] = own_names(variables)
         try:
             jar = jar_of(variables)
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
-            node = wanted_node(variables, member["id"], seen, found)
+            node = wanted_node(variables, member["id"], seen)
             member.update(seen=seen, wanted=node, wanted_release=release)
             member["cluster"] = cluster_name(variables)
             member["keeps_states"] = value_of("aether_keeper", variables)
             member["accepted"] = _accepted(variables)
         except (AnsibleError, ValueError):
             member["not_seen"] = "a variable of the node cannot be used; preflight names it"
-    return found + [{**member, "retired": True} for member in inventory.retired_members()]
+    return found
 
 
-def wrong_settings(variables: HostVariables, generation: str, members: Membership) -> list[str]:
+def wrong_settings(variables, _generation, members):  # shim
+    return setting_errors(variables, members.names)
+
+
+def setting_errors(variables: HostVariables, names: Sequence[str]) -> list[str]:
     """Why a node cannot have the variables of its host. The plan and the preflight ask this."""
     if not HostResults(variables).is_inventory_checked:  # a play without check_inventory.yml
         wrong = wrong_variables([variables], of_nodes())
         if wrong:
             return [sentence + "." for sentence in wrong]
-    return node_findings(variables, api_of(generation, value_of("aether_api", variables)), members)
-
-
-def setting_errors(variables: HostVariables, names: Sequence[str]) -> list[str]:
-    return wrong_settings(variables, "", Membership(names))
+    return node_findings(variables, names)
 
 
 def for_preflight(inventory: Inventory) -> list[Data]:
@@ -238,12 +218,7 @@ def preflight_entry(
     look = results.preflight_facts
     wants = look.get("wants") or wanted(variables)
     jar = jar_to_check(wants, results.jar_download)
-    named = jar["release"]["generation"] if "release" in jar else generation_on(look)
-    # Most changes start a new node with the release of the members.
     plan = results.plan()
-    starts = named
-    if plan and plan.change not in UPGRADES:
-        starts = generations.of_hosts(looks) or named
     change = variables.get("aether_change") if plan else "add"
     is_other_jar = jar["has_wrong_checksum"] and not plan  # pipelines rely on this check
     if jar["problem"] and not (is_other_jar or is_needed(change or "", looks)):
@@ -255,9 +230,9 @@ def preflight_entry(
         "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
         "wants": wants,
         "own_names": own_names(variables),
-        "errors": wrong_settings(variables, starts, Membership(names)),
+        "errors": setting_errors(variables, names),
         "jar": jar,
-        "facts": generations.with_names(look, looks) if "clock" in look else None,
+        "facts": with_names(look, looks) if "clock" in look else None,
         "probes": results.port_probes,
         "databases": results.database_check,
     }

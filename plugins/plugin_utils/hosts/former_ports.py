@@ -12,8 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from ...module_utils.basics.release import RC4
-from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.host.system.process import management_port_in
 from ..inventory.cluster import Inventory, member_of
 from ..run_state import HostResults
@@ -33,12 +31,12 @@ def former_ports(inventory: Inventory, hosts: Iterable[str]) -> dict[str, int]:
 
 
 def plain_members(inventory: Inventory, hosts: Iterable[str]) -> list[str]:
-    """List the members of 1.0.0-rc4 that this run has found without the TLS of the inventory."""
+    """List the members that this run has found without the TLS of the inventory."""
     names = []
     for host in hosts:
         results = HostResults.of(inventory.hostvars, host)
         seen = results.inspection or results.keeper_inspection
-        if seen.get("is_plain") and generation_on(seen) == RC4:
+        if seen.get("is_plain"):
             member = member_of(inventory.variables_of(host))
             names += [member["id"]] if "=https:" in member["endpoint"] else []
     return names

@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Refuses to write to a host that has another node than the inventory says.
+"""Refuses to write to a host that has another node than the inventory says, or an April build.
 
 Every playbook and role without a plan asks here, with what a visit of the hosts has found. A plan
-judges the same ``Identity``, together with the members' answers (operations/members/plan/identities.py).
+judges the same, together with the members' answers (operations/members/plan/identities.py).
 """
 
 from __future__ import annotations
@@ -17,19 +17,23 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.members.ids import name_in
 from ...module_utils.host.installed.belonging import names_one_of
 from ...module_utils.host.installed.identity import Identity, explain
+from ...module_utils.host.jars.node_jar import april_refusal
 from ..inventory.cluster import MEMBER_VARIABLES, Inventory, Member, member_of, variable_of
 from ..inventory.variables import HostVariables, value_of, wrong_variables
-from ..render.generations import installed_id
 from ..run_state import HostResults
+from .installed_ids import installed_id
 
-Seen = Mapping[str, Any]  # node_id, peers, active and foreign, as _aether_host_info returns them
+Seen = Mapping[str, Any]  # as _aether_host_info returns it
 
 
 def identity_refusal(nodes: Sequence[HostVariables], visits: Mapping[str, Seen]) -> str:
     """Say why the visited hosts must not be changed. Empty if each has its own node, or none.
 
-    ``nodes``: the hosts of the cluster. Only adopt judges a node that was installed by hand.
+    ``nodes``: the hosts of the cluster. Other checks refuse a node that was installed by hand.
     """
+    for host, seen in visits.items():
+        if why := april_refusal(f"{host} has", seen.get("jar_releases", {}).get("current")):
+            return f"No changes were made. {why}"
     ours = {
         host: seen for host, seen in visits.items() if seen.get("peers") and not seen.get("foreign")
     }

@@ -4,8 +4,8 @@
 
 """The JAR that the inventory names: whether it can be used, and which changes need it.
 
-Most changes start nodes with the build that the members have (operations/members/plan/steps.py). They
-continue without the JAR, because a colleague's controller may lack it.
+Most changes start nodes with the build that the members have (operations/members/plan/steps.py).
+They continue without the JAR, because a colleague's controller may lack it.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import fcntl
 import os
 import re
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -26,13 +27,13 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.limits import JAR_SIZE
 from ...module_utils.basics.release import refusal
 from ...module_utils.host.jars.archive import UnfitJar, verify
-from ...module_utils.host.jars.node_jar import lacks_main_class, of_jar
+from ...module_utils.host.jars.node_jar import april_refusal, lacks_main_class, of_jar
 from ..inventory.variables import HostVariables, Variables, value_of
 from ..run_state import HostResults
 
 VARIABLES = ("aether_jar", "aether_jar_url", "aether_jar_sha256")
 # Values of aether_change that keep the build of the members, if there are any.
-KEEPING_BUILD = ("add", "adopt", "remove", "replace", "restart", "start")
+KEEPING_BUILD = ("add", "remove", "replace", "restart", "start")
 MISMATCH = "did not match"  # what get_url says of a file with another checksum
 NO_MAIN_CLASS = (
     "The JAR '{}' has no Main-Class, so it cannot start a node. It is the library that Aether's"
@@ -103,9 +104,19 @@ def _release_of(path: str) -> Data:
     return release._asdict() if release else {}
 
 
+def refusal_of_april(hosts: Iterable[HostVariables]) -> str:
+    """Refuse an inventory that names an April build. Other checks report unusable variables."""
+    for variables in hosts:
+        with suppress(AnsibleError):
+            release = release_of_inventory(variables, [])
+            if why := april_refusal("The JAR of the inventory is", release):
+                return f"No changes were made. {why}"
+    return ""
+
+
 def is_needed(change: str, inspections: Iterable[Mapping[str, Any]]) -> bool:
     """Tell whether this value of aether_change can start a node with the inventory's JAR."""
-    has_members = change == "adopt" or any(map(_has_build_of_member, inspections))
+    has_members = any(map(_has_build_of_member, inspections))
     return not (change in KEEPING_BUILD and has_members)
 
 

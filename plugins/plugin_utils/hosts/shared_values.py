@@ -11,12 +11,10 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
 from ...module_utils.basics.errors import with_code
-from ...module_utils.basics.release import RC4
-from ...module_utils.host.config.rc4_node import NAME
+from ...module_utils.host.config.node import NAME
 from ..inventory.cluster import cluster_name
 from ..inventory.variables import BadInventory, HostVariables, value_of
-from ..render.generations import of_inventory
-from .inventory_jar import VARIABLES, jar_of
+from .inventory_jar import VARIABLES, jar_of, release_of_inventory
 
 Reader = Callable[[HostVariables], object]
 
@@ -53,7 +51,7 @@ def _extra_env(variables: HostVariables) -> Mapping[str, str]:
 
 def refusal_of_differences(hosts: Sequence[HostVariables]) -> str:
     """Name each such variable with two hosts, and never a value. Empty if none differs."""
-    readers = {**SHARED, BUILD: _build} if _may_mix_builds_of_rc4(hosts) else SHARED
+    readers = {**SHARED, BUILD: _build} if _may_mix_builds(hosts) else SHARED
     sentences = []
     for name, reader in readers.items():
         if pair := _differing_pair(hosts, reader):
@@ -73,10 +71,10 @@ def _differing_pair(hosts: Sequence[HostVariables], reader: Reader) -> tuple[str
     return next(((first, host) for host in values if values[host] != values[first]), None)
 
 
-def _may_mix_builds_of_rc4(hosts: Sequence[HostVariables]) -> bool:
-    """Tell whether the hosts name different JARs, of which one cannot run beside another."""
+def _may_mix_builds(hosts: Sequence[HostVariables]) -> bool:
+    """Tell whether the hosts name different JARs, of which one is known to be a node."""
     if not _differing_pair(hosts, lambda host: [value_of(name, host) for name in BUILD_VARIABLES]):
         return False
     with suppress(BadInventory):
-        return any(of_inventory(variables, []).get("generation") == RC4 for variables in hosts)
+        return any(release_of_inventory(variables, []) for variables in hosts)
     return False

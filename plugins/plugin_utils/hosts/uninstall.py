@@ -37,8 +37,7 @@ def uninstall_plan(
     inventory = Inventory({"hostvars": hostvars, "groups": groups, "aether_group": group})
     answers = {host: HostResults.of(hostvars, host).installed_parts for host in play_hosts}
     looks = {host: answer["parts"] for host, answer in answers.items() if "parts" in answer}
-    members, retired = members_of(inventory.nodes), inventory.retired_members()
-    whole = Cluster(cluster, members, retired, as_list(dead or []), looks)
+    whole = Cluster(cluster, members_of(inventory.nodes), as_list(dead or []), looks)
     parts = {host: whole.parts_on(host) for host in looks}
     done = not any(looks[host][part]["changes"] for host in looks for part in parts[host])
     refusals = " ".join(whole.refusals(play_hosts))
@@ -61,11 +60,9 @@ def uninstall_plan(
 class Cluster:
     """``dead``: ids of members that are gone for good."""
 
-    def __init__(
-        self, name: str, members: list[Member], retired: list[Member], dead: list[str], looks: Looks
-    ):
+    def __init__(self, name: str, members: list[Member], dead: list[str], looks: Looks):
         self.name, self.members, self.dead, self.looks = name, members, dead, looks
-        self.nodes = {member["host"]: member for member in (*retired, *members)}
+        self.nodes = {member["host"]: member for member in members}
 
     def refusals(self, play_hosts: Sequence[str]) -> Iterator[str]:
         """A member that is left over would run on, or bring the cluster back."""
@@ -197,7 +194,7 @@ class Cluster:
 
 
 def _name(peer: str, node: Data) -> str:
-    """Of ID:ADDRESS:PORT. With the API of the runbook a peer has no id, and this is its address."""
+    """Return the member that ID:ADDRESS:PORT stands for."""
     node_id = peer.partition(":")[0]
     return name_in(node_id) if node["fresh_ids"] else node_id
 

@@ -15,13 +15,7 @@ def has_keys(variables: Variables) -> bool:
 
 
 def allows_open_routes(variables: Variables) -> bool:
-    """Tell whether the user consents that everybody can use the routes for signed-in users.
-
-    aether_allow_closed_routes is for one deployment, of which a switchover is a kind.
-    """
-    if variables.get("aether_to") and value_of("aether_allow_closed_routes", variables):
-        return True
-    return "open_route" in value_of("aether_deploy_allow", variables)
+    return False
 
 
 def is_public(variables: Variables) -> bool:

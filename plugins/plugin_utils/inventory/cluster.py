@@ -24,7 +24,7 @@ from ...module_utils.basics.limits import MEMBERS, NAME_LENGTH
 from ...module_utils.basics.names import LOOPBACK, is_host, is_node_id
 from ..plain import plain
 from ..run_state import HostResults
-from .cluster_group import GROUP, cluster_group, own_group
+from .cluster_group import GROUP, cluster_group
 from .default_key import default_key
 from .own_facts import without_own_facts
 from .run_options import access_options
@@ -40,7 +40,6 @@ from .variables import (
 
 Member = Data
 
-RETIRED = "aether_retired"
 REFUSED = "The inventory is refused: %s."
 MEMBER_VARIABLES = (
     "aether_address",
@@ -174,12 +173,7 @@ class Inventory:
         return [member["id"] for member in self.retired_members()]
 
     def retired_members(self) -> list[Member]:
-        hosts = [
-            self.variables_of(host)
-            for host in self.groups.get(RETIRED, ())
-            if (own_group(self.hostvars, host) or self._group_of(host)) == self.group
-        ]
-        return members_of(hosts)
+        return []
 
 
 def members(hostvars: Any, hosts: Iterable[str]) -> list[Member]:
@@ -222,7 +216,7 @@ def _sharing(found: Sequence[Member], *fields: str) -> list[tuple[str, Member]]:
 def member_of(variables: HostVariables) -> Member:
     """``endpoint``: ``ID=http://ADDRESS:PORT``, https with ``aether_tls``.
 
-    ``peer``: ``ID:ADDRESS:PORT``. ``socket``: ``ADDRESS:PORT``, a peer in the dialect runbook.
+    ``peer``: ``ID:ADDRESS:PORT``. ``socket``: ``ADDRESS:PORT``.
     """
     identity = variables.get("aether_node_id") or variables.host
     address = variables.get("aether_address") or _ansible_address(variables) or variables.host

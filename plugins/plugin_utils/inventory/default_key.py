@@ -17,7 +17,7 @@ from .variables import HostVariables
 def default_key(hosts: Iterable[HostVariables]) -> str:
     """Return the first key of aether_api_keys with the role ADMIN. Empty if none is to be used.
 
-    With a cluster secret, 1.0.0-rc4 has a key that outlasts every change of the list.
+    With a cluster secret, a node has a key that outlasts every change of the list.
     """
     if os.environ.get("AETHER_API_KEY"):
         return ""

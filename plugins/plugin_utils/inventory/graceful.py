@@ -10,6 +10,4 @@ from .variables import Variables, value_of
 
 
 def is_graceful(variables: Variables) -> bool:
-    """Tell whether neither aether_graceful nor aether_drain switches that off."""
-    forbids_drains = value_of("aether_drain", variables) == "never"
-    return bool(value_of("aether_graceful", variables)) and not forbids_drains
+    return bool(value_of("aether_graceful", variables))

@@ -11,7 +11,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ...module_utils.host.config.config_rules import authority_key
 from ...module_utils.host.system.machine import read_text
 
 # Variables of the environment. AWX runs ansible-runner, and then removes what that keeps.
@@ -51,13 +50,10 @@ class Job(NamedTuple):
         return [text + "If a folder is kept, name it in aether_artifacts_dir, and write there."]
 
     def warnings_of(self, variables: Mapping[str, Any], changes_members: bool) -> list[str]:
-        """For the variables that name what a play writes. An authority that exists is only read."""
+        """Warn for the variables that name what a play writes."""
         names = ["aether_release_file", "aether_capacity_file"]
         names += ["aether_report_dir"] if changes_members else []
         paths = {name: variables.get(name) for name in names if self.name}
-        authority = variables.get("aether_tls_own_ca") if self.name else ""
-        if authority and not os.path.exists(authority_key(authority)):
-            paths["aether_tls_own_ca"] = authority
         return [text for name, path in paths.items() if path for text in self.warnings(path, name)]
 
 

@@ -12,7 +12,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils.api.admin_key import admin_key
-from ...module_utils.basics.release import RC4
 from ...module_utils.cluster.members.refusals import ROTATION
 from ...module_utils.host.config.configuration import values
 from ...module_utils.host.system.systemd import read_environment
@@ -58,16 +57,16 @@ def overridden_key(inventory: Inventory, of_environment: str | None) -> str:
 
 
 def lockout(
-    inventory: Inventory, variables: Variables, generation: str, is_rotation: bool = False
+    inventory: Inventory, variables: Variables, _shim: str = "", is_rotation: bool = False
 ) -> str:
     """The refusal, without any key in it. Empty if all have access to this member.
 
-    ``generation``: of the node, empty if unknown. ``is_rotation``: it runs with other keys.
+    ``is_rotation``: it runs with other keys.
     """
     node = NodeFiles(variables)
     roles = {entry["key"]: entry.get("role") or "VIEWER" for entry in node["api_keys"]}
     of_playbooks = key_of_playbooks(inventory)
-    derives_key = node["cluster_secret"] and generation in ("", RC4)
+    derives_key = bool(node["cluster_secret"])
     in_config = any("api_keys" in path.replace("-", "_") for path, _value in values(node.wanted))
     if in_config or node["extra_env"].get("AETHER_API_KEYS"):
         message = "aether_config or aether_extra_env has API keys. Set aether_api_key to one."

@@ -34,10 +34,6 @@ INPUTS = frozenset(
         "aether_monitoring_client_cert",
         "aether_monitoring_client_key",
         "aether_restart_hook",
-        "aether_tls_ca",
-        "aether_tls_cert",
-        "aether_tls_key",
-        "aether_tls_own_ca",
     }
 )
 # What a run writes. The monitoring host may be the controller.
@@ -53,7 +49,6 @@ OUTPUTS = (
     "aether_release_file",
     "aether_report_dir",
     "aether_state_dir",
-    "aether_tls_own_ca",
 )
 
 

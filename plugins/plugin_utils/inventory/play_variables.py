@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 RESTARTS = ("full_restart", "recover")
-# On 1.0.0-rc4 each of them may form the cluster anew.
+# Each of them may form the cluster anew.
 OF_MEMBERS = (
-    *("remove_node", "add_node", "replace_node", "rolling_restart", "upgrade", "site", "adopt"),
+    *("remove_node", "add_node", "replace_node", "rolling_restart", "upgrade", "site"),
     "rolling_reboot",
     *RESTARTS,
 )
@@ -24,20 +24,19 @@ OF_CLUSTER = ("deploy", "undeploy", "scale_slices", "thresholds", "restore_state
 WISHES: Mapping[str, tuple[str, ...]] = {
     "aether_" + name: plays
     for names, plays in {
-        "adopt_accept": ("adopt",),
         "artifact instances rollback_on_failure": ("scale_slices",),
         "auto_revert healthy_deadline jars min_healthy_time": ("deploy", "switchover"),
-        "release_file revert_after stand_in": ("deploy", "switchover"),
+        "release_file revert_after": ("deploy", "switchover"),
         "blueprint": ("deploy", "scale_slices", "undeploy", "switchover"),
         "capacity_file fail_on window_seconds": ("capacity",),
         "check_path": ("deploy", *OF_MEMBERS, "switchover", "status", "monitoring"),
         "from to keep_source observe_seconds rollback stop_before_switch": ("switchover",),
         "confirm_dead": ("replace_node", *OF_MEMBERS, "uninstall"),
-        "keep_lists remove_dead": OF_MEMBERS,
+        "remove_dead": OF_MEMBERS,
         "pause trial_seconds": ("rolling_restart", *OF_MEMBERS),
         "report_dir window": ("rolling_restart", *OF_MEMBERS, "switchover"),
         "maintenance_tasks reboot upgrade_packages": ("rolling_reboot", *RESTARTS),
-        "migration_baseline migration_retry migration_version": ("migrations",),
+        "migration_retry": ("migrations",),
         "old_host": ("replace_node",),
         "prune": ("deploy", "scale_slices", "switchover"),
         "purge": (*OF_MEMBERS, "keeper"),

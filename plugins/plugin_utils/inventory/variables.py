@@ -73,7 +73,6 @@ MAY_BE_NONE = (
     "aether_monitoring_packages",
     "aether_monitoring_prometheus_service",
     "aether_monitoring_promtool",
-    "aether_tls_cryptography_package",
 )
 # Nothing uses these variables if the one on the left is false.
 SWITCHES = {

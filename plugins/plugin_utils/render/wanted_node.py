@@ -16,7 +16,6 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.members.member_step import MemberStep
-from ...module_utils.generations.nodes import api_started_with
 from ...module_utils.host.config.description import (
     digest,
     permissions,
@@ -24,70 +23,41 @@ from ...module_utils.host.config.description import (
     unit_digests,
 )
 from ...module_utils.host.installed.running import text_of, without_secrets
-from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.operations.members.plan.comparison import USE_PORT
-from ..credentials.formats import BadCredential
-from ..credentials.node_tls import is_due, require_tls_files
-from ..credentials.trust import Party
 from ..inventory.variables import Variables, value_of
 from .node_files import NO_STEP, NodeFiles
 
 COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
 
 
-def wanted_node(
-    variables: Variables, node_id: str, seen: Mapping[str, Any], members: Sequence[Data] = ()
-) -> Data:
+def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> Data:
     """The fields of a WantedNode (cluster/members/host.py). Raises as NodeFiles does.
 
     ``seen``: of _aether_host_info. What a plan decides stays as it is there, such as the peer list.
-    ``members``: of the inventory.
     """
-    peers = seen["peers"] or NO_STEP.entries
-    api = api_started_with(generation_on(seen), peers)
-    by_peer = {member["peer"]: member["endpoint"] for member in members}
-    endpoints = tuple(by_peer[peer] for peer in peers if peer in by_peer)
     step = MemberStep(
         node=node_id,
         action="",
-        entries=tuple(peers),
-        endpoints=endpoints,
-        api=api,
+        entries=tuple(seen["peers"] or NO_STEP.entries),
         group=seen["default_group"],
         repositories=tuple(seen["repositories"]),
     )
-    toml = f"{value_of('aether_config_dir', variables)}/aether.toml"
-    node = NodeFiles(variables, step, seen.get("setting_digests", {}).get(toml, ()))
+    node = NodeFiles(variables, step)
     line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
-    files = [file for file in node.files_from_variables() if not file.get("directory")]
-    renewed = {}
-    unread_certificates = ""
-    try:
-        if not node.kind.HAS_CONFIG:
-            require_tls_files(variables)
-        files += node.certificate_files()
-        if is_due(variables, Party.running(seen.get("credentials") or {})):
-            renewed[f"{node['config_dir']}/node.pem"] = "not signed yet"
-    except BadCredential as error:  # those who only watch a cluster may lack its private keys
-        unread_certificates = str(error)
-    settings = unit_digests(node.unit())
-    if len(endpoints) < len(peers) and "ExecStartPre" in seen.get("unit_digests", ()):
-        # It lists members that the inventory lacks, which is a finding of its own.
-        settings["ExecStartPre"] = seen["unit_digests"]["ExecStartPre"]
+    files = [file for file in node.files() if not file.get("directory")]
     return {
         "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
-        "digests": {**_digests(node, files), **renewed},
-        "unit_digests": settings,
+        "digests": _digests(node, files),
+        "unit_digests": unit_digests(node.unit()),
         "setting_digests": {
             file["path"]: setting_digests(file["path"], text_of(file)) for file in files
         },
         "permissions": {file["path"]: _permissions(file) for file in files if text_of(file)},
         "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",
-        "unread_certificates": unread_certificates,
         "has_keys": node.has_keys,
         "readable_passwords": node.readable_passwords(),
         "environment": sorted(node.environment),
-        "enabled": node.kind.RETURNS,
+        "enabled": True,
         "ports": {name: value_of(name, variables) for name in USE_PORT},
         "user": node["user"],
         "group": node.group,
@@ -96,15 +66,11 @@ def wanted_node(
 
 
 def _digests(node: NodeFiles, files: Sequence[Data]) -> dict[str, str]:
-    """Leave out the unit, which is compared by its settings, and the programs that it calls.
-
-    These belong to the collection, and an update of that is no reason for a restart.
-    """
-    programs = [f"{node['install_dir']}/{name}" for name in node.kind.programs()]
+    """Leave out the unit, which is compared by its settings."""
     return {
         file["path"]: digest(re.sub(r"\r\n?", "\n", text_of(file)))  # as the host reads a text
         for file in files
-        if file["path"] not in (node.unit_path, *programs)
+        if file["path"] != node.unit_path
     }
 
 

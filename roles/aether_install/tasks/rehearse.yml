@@ -10,6 +10,11 @@
 - name: Verify the JAR on the controller
   ansible.builtin.import_tasks: verify.yml
 
+- name: Refuse a host with an April build
+  pragmatica.aether._aether_host_info:
+  become: true
+  vars: {aether__if_reachable: true}
+
 - name: Start three nodes, and try what the playbooks rely on (some minutes)
   pragmatica.aether._aether_rehearsal:
     jar: "{{ aether__local_jar }}"

@@ -65,7 +65,7 @@ argument_specs:
           The API key that the keeper sends. The default is C(aether_api_key), and without that the
           key that the playbooks send, which may be the environment's C(AETHER_API_KEY). Restoring
           the state needs the role ADMIN. Without a key, the keeper gets the cluster secret, from
-          which it derives the admin key of 1.0.0-rc4.
+          which it derives the ADMIN key.
       aether_keeper_python:
         type: path
         default: /usr/bin/python3

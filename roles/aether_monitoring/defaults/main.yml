@@ -42,7 +42,6 @@ aether_monitoring_latency_rise: 0.5
 aether_monitoring_latency_floor: 0.05
 aether_monitoring_window: 1800
 aether_monitoring_leaderless: 30
-aether_monitoring_drain: 600
 aether_monitoring_certificate_days: 3
 aether_monitoring_for: {}
 aether_monitoring_runbook_url: ''

@@ -7,7 +7,7 @@ argument_specs:
     short_description: Watch a cluster with Prometheus
     description:
       - >-
-        Installs an exporter for what Aether itself does not export (quorum, leader, lifecycle, slices, certificates), alert rules for every threshold of
+        Installs an exporter for what Aether itself does not export (quorum, leader, slices, certificates), alert rules for every threshold of
         the runbook, a scrape configuration and, if wanted, Prometheus.
       - Changes nothing on the members. They are the hosts of the group C(aether_nodes), or of the one that C(aether_group) names.
     options:
@@ -116,8 +116,8 @@ argument_specs:
         description: The distribution's packages that the exporter needs. Empty if you install them yourself.
       aether_monitoring_api:
         type: str
-        choices: [auto, v1, runbook, rc4]
-        description: The dialect of the management API; by default the nodes' C(aether_api).
+        choices: [auto, rc4]
+        description: The management API of the nodes. Both values stand for that of 1.0.0-rc4.
       aether_monitoring_api_key:
         type: str
         description: >-
@@ -126,7 +126,7 @@ argument_specs:
           C(aether_api_key), and without that the key that the playbooks send.
       aether_monitoring_cluster_secret:
         type: str
-        description: With TLS on the API v1, the secret from which the exporter derives its client certificates; by default that of the nodes.
+        description: With TLS, the secret from which the exporter derives its client certificates; by default that of the nodes.
       aether_monitoring_ca_path:
         type: str
         description: >-
@@ -172,14 +172,10 @@ argument_specs:
         type: int
         default: 30
         description: Seconds without a leader until an alert. After a stop of the leader 13 to 18 are normal.
-      aether_monitoring_drain:
-        type: int
-        default: 600
-        description: Seconds until a drain counts as stuck.
       aether_monitoring_certificate_days:
         type: float
         default: 3
-        description: Days before a certificate expires until an alert. With the API v1 a node renews its own when 4.2 of 7 days are left.
+        description: Days before a certificate expires until an alert. A node renews its own when 4.2 of 7 days are left.
       aether_monitoring_for:
         type: dict
         default: {}

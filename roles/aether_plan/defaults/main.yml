@@ -6,15 +6,10 @@
 
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_change: start
-aether_adopt_accept: []
 aether_remove: ''
 aether_remove_dead: false
-aether_keep_lists: false
 aether_replace: ''
 aether_yes: false
-aether_allow_even: false
-aether_allow_small: false
-aether_allow_large: false
 aether_allow_data_loss: false
 aether_allow_overload: false
 aether_release: ''

@@ -11,20 +11,12 @@ argument_specs:
     options:
       aether_change:
         type: str
-        choices: [apply, start, add, remove, replace, restart, upgrade, full_restart, adopt]
+        choices: [apply, start, add, remove, replace, restart, upgrade, full_restart]
         default: start
         description: >-
           The kind of change that the role C(aether_plan) plans. V(apply) chooses whichever change
           makes the cluster match the inventory. The collection's playbooks set this variable
           themselves.
-      aether_adopt_accept:
-        type: list
-        elements: str
-        default: []
-        version_added: 0.5.0
-        description: >-
-          The differences that C(adopt) may introduce. Use the names from its refusals, such as
-          V(aether_heap) or V(ExecStartPre).
       aether_remove:
         type: str
         default: ""
@@ -33,13 +25,6 @@ argument_specs:
         type: bool
         default: false
         description: Allow the removal of members whose hosts are lost for good.
-      aether_keep_lists:
-        type: bool
-        default: false
-        description: >-
-          Remove members without restarting the others, which keep their peer lists. The removed
-          members then still count for the majority. Move their hosts to the group C(aether_retired)
-          afterwards.
       aether_replace:
         type: str
         default: ""
@@ -49,21 +34,6 @@ argument_specs:
         default: false
         description: >-
           Skip the confirmation prompt. You need this when a playbook runs without a terminal.
-      aether_allow_even:
-        type: bool
-        default: false
-        description: >-
-          Allow an even number of members. Such a cluster survives no more failures than one with a
-          member less.
-      aether_allow_small:
-        type: bool
-        default: false
-        description: >-
-          Allow a removal or a full restart to leave two members. Such a cluster cannot survive the failure of a member.
-      aether_allow_large:
-        type: bool
-        default: false
-        description: Allow more than 15 members. Such clusters have never been tested.
       aether_allow_data_loss:
         version_added: 0.16.0
         type: bool

@@ -9,7 +9,6 @@ aether_node_id: "{{ inventory_hostname }}"
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_profile: ''
 aether_disk_mb: 1024
-aether_cluster_protocol: quic
 aether_preflight_accept: []
 aether_preflight_wait: 3
 aether_preflight_listen: 60
@@ -17,7 +16,6 @@ aether_preflight_stop: true
 aether_preflight_key_role: OPERATOR
 aether_api: auto
 aether_leaving: []
-aether_allow_even: false
 aether_cluster_port: 8090
 aether_management_port: 8080
 aether_app_http_port: 8070

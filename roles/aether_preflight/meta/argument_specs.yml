@@ -21,13 +21,6 @@ argument_specs:
         type: int
         default: 1024
         description: The free disk space in MB that a host needs for Aether and its data.
-      aether_cluster_protocol:
-        type: str
-        default: quic
-        choices: [quic, tcp]
-        description: >-
-          The protocol between the nodes, which decides how their ports are checked. C(tcp) is for
-          Aether versions from before QUIC.
       aether_preflight_accept:
         type: list
         elements: str
@@ -60,11 +53,8 @@ argument_specs:
       aether_api:
         type: str
         default: auto
-        choices: [auto, v1, runbook, rc4]
-        description: >-
-          The management API of the nodes. V(auto) detects it. V(v1) is the API of Aether
-          1.0.0-alpha and the April candidate, and V(rc4) that of 1.0.0-rc4. V(runbook) is for forks
-          and gateways that have the paths of Aether's scaling runbook.
+        choices: [auto, rc4]
+        description: The management API of the nodes. Both values stand for that of 1.0.0-rc4.
       aether_leaving:
         type: list
         elements: str
@@ -72,12 +62,6 @@ argument_specs:
         description: >-
           The ids of members that are about to leave the cluster. The checks do not count them.
       # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
-      aether_allow_even:
-        type: bool
-        default: false
-        description: >-
-          Allow an even number of members. Such a cluster survives no more failures than one with a
-          member less.
       aether_node_id:
         type: raw
         description: The id of this host's node. The default is the host's name in the inventory.

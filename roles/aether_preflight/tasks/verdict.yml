@@ -5,7 +5,6 @@
 - name: Check whether the hosts are ready
   pragmatica.aether.aether_preflight:
     on_errors: report
-    allow_even: "{{ lookup('pragmatica.aether._variable', 'aether_allow_even') }}"
     leaving: "{{ lookup('pragmatica.aether._variable', 'aether_leaving') }}"
     accept: "{{ lookup('pragmatica.aether._variable', 'aether_preflight_accept') }}"
     key_role: "{{ lookup('pragmatica.aether._variable', 'aether_preflight_key_role') }}"

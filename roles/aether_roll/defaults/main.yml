@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
-aether_ready_timeout: "{{ 120 if aether__built.step.api | default('') == 'rc4' else 60 }}"
+
 aether_node_id: "{{ inventory_hostname }}"
 aether_user_group: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostname)).group }}"
 
@@ -37,8 +37,6 @@ aether_balancer_checks: 5
 aether_before_member: ''
 aether_after_member: ''
 aether_drain: auto
-aether_make_room: false
-aether_drain_allow: []
-aether_sync_attempts: 8
+aether_ready_timeout: 120
 aether_purge: false
 # End of the generated part.

@@ -91,8 +91,8 @@ argument_specs:
           - C(api_key) requires one of these keys for every route, even for public ones.
           - C(jwt) requires a token from the issuer whose keys are at C(app-http.jwks_url) in
             O(aether_config).
-          - C(public) requires nothing. On the April builds that would open protected routes, so it
-            is refused in a cluster that has any.
+          - C(public) requires nothing. That would open the management API, too, so it is refused
+            with C(aether_api_keys).
       aether_extra_env:
         type: dict
         default: {}
@@ -143,7 +143,7 @@ argument_specs:
       aether_stop_timeout:
         type: int
         default: 15
-        description: Seconds that a node may take to stop.
+        description: Seconds that a node may take to stop. Values below 40 are raised to 40.
       aether_firewall:
         type: bool
         default: true
@@ -169,9 +169,8 @@ argument_specs:
         default: true
         description: >-
           Take each member out of the load balancer and drain it before it stops, and put it back
-          when it serves again. This avoids most failed requests. A slice that runs on every member
-          may have one instance less while the drains need that room. V(false) is for emergencies:
-          a change is quicker, but fails requests and loses messages.
+          when it serves again. This avoids most failed requests. V(false) is for emergencies: a
+          change is quicker, but fails requests.
       aether_balancer_delay:
         version_added: 0.6.0
         type: int
@@ -210,18 +209,6 @@ argument_specs:
           Whether to drain each member before it stops. V(auto) follows O(aether_graceful), and
           V(never) switches that off. The other two also drain without it. If a drain fails,
           V(when_possible) goes on without it, and V(always) fails the playbook.
-      aether_make_room:
-        type: bool
-        default: false
-        description: >-
-          If a slice runs on every member on duty, no member can take a drained instance. This lets
-          such a slice run with one instance less during the drain.
-      aether_drain_allow:
-        type: list
-        elements: str
-        choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room, lost_routes]
-        default: []
-        description: Codes of refusals in spite of which a member is drained.
       aether_drain_timeout:
         type: float
         description: >-
@@ -229,18 +216,12 @@ argument_specs:
           seconds for a stale entry that blocks the only free member. It then waits 30 seconds, plus
           5 for each slice, until the slices have moved. A value replaces both limits, so a low one
           lets more members stop without a drain.
-      aether_sync_attempts:
-        type: int
-        default: 8
-        description: >-
-          How many times to restart a node that comes up out of sync, that is, without the cluster's
-          state.
       aether_ready_timeout:
         type: float
-        default: 60
+        default: 120
         description: >-
-          Seconds to wait for a started node to become a member that is in sync. On 1.0.0-rc4, the
-          playbooks wait at least 150.
+          Seconds to wait for a started node to answer, and then to become a member that is in
+          sync. For the latter, the playbooks wait at least 150.
       aether_purge:
         type: bool
         default: false

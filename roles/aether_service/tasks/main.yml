@@ -13,12 +13,6 @@
 - name: Check the files of the node
   pragmatica.aether._aether_node_files:
     state: checked
-  register: aether__next_start
-
-- name: Check that the node would open no protected route
-  pragmatica.aether._aether_public_start:
-    node: "{{ aether__next_start.node }}"
-  when: aether__next_start.is_public
 
 - name: Install Aether on a new host
   ansible.builtin.include_role:

@@ -11,16 +11,6 @@ aether_user_group: "{{ (hostvars | pragmatica.aether._results_of(inventory_hostn
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_cluster_secret: ''
 aether_api_keys: []
-aether_tls_ca: ''
-aether_tls_cert: ''
-aether_tls_key: ''
-aether_tls_own_ca: ''
-aether_tls_ca_passphrase: ''
-aether_tls_ca_name: Aether private authority
-aether_tls_ca_days: 3650
-aether_tls_days: 365
-aether_tls_renew_days: 30
-aether_tls_cryptography_package: python3-cryptography
 aether_user: aether
 aether_config_dir: /etc/aether
 # End of the generated part.

@@ -12,18 +12,7 @@
   ansible.builtin.set_fact:
     aether__checked: {}
 
-- name: Sign the certificate of the node
-  ansible.builtin.include_tasks: certificates.yml
-  vars:
-    aether__key_owner: "{{ aether__credentials.owner }}"
-    aether__key_group: "{{ aether__credentials.group }}"
-  when:
-    - aether_tls | bool and aether_tls_own_ca | length > 0
-    - aether__credentials.runs or not ansible_check_mode  # a new host lacks the library
-
-- name: Write the secrets and certificates of the node
+- name: Write the secret and the API keys of the node
   pragmatica.aether._aether_credentials:
     state: written
-    has_key_files: "{{ aether__credentials.has_key_files }}"
-    owner: "{{ aether__credentials.owner }}"
     group: "{{ aether__credentials.group }}"

@@ -4,5 +4,5 @@
 
 """A node's configuration: how it is made, read and checked.
 
-Begin with configuration.py. node.py declares what each generation adds.
+Begin with configuration.py. node.py has what every node gets, and startup.py judges a start.
 """

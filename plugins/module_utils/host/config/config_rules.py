@@ -2,20 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Checks what a node gets besides its ``aether.toml``: peer list, ports, keys and certificates.
+"""Checks what a node gets besides its ``aether.toml``: peer list, ports, secret and keys.
 
-The product does not refuse a bad argument: it logs a line and runs with defaults, without keys and
-TLS, or with fewer peers (docs/product.md 1). Each function returns sentences.
+Each function yields sentences.
 """
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...api.minting import AUTHORITY_KEY, open_keys
+from ...api.minting import open_keys
+from ...cluster.members.launch_rules import SIZES
 from ..system.ports import GOSSIP_OFFSET
 
 SHORTEST_SECRET = 16
@@ -40,11 +39,11 @@ def list_findings(
             )
 
 
-def port_findings(config: Any, nodes: int) -> Iterator[str]:
+def port_findings(config: Any) -> Iterator[str]:
     """Ports that are out of range or used twice.
 
-    The product counts a port for each of ``nodes`` (cluster.nodes) from those of management and
-    cluster on. The cluster and gossip use UDP, the others TCP, so they may have the same number.
+    Aether counts a port for each of ``cluster.nodes`` from those of management and cluster on.
+    The cluster and gossip use UDP, the others TCP, so they may have the same number.
     """
     cluster, management = config["cluster_port"], config["management_port"]
     app, gossip = config["app_http_port"], cluster + GOSSIP_OFFSET
@@ -59,39 +58,23 @@ def port_findings(config: Any, nodes: int) -> Iterator[str]:
             "aether_app_http_port and aether_management_port are both %d. Choose another port."
             % app
         )
-    if abs(cluster - management) < nodes:
+    if abs(cluster - management) < max(SIZES):
         yield (
             "aether_management_port is %d and aether_cluster_port %d. They must be %d or more"
-            " apart, else Aether drops its whole configuration." % (management, cluster, nodes)
+            " apart, else Aether refuses its configuration." % (management, cluster, max(SIZES))
         )
 
 
-def authority_key(own_ca: str) -> str:
-    """``own_ca``: the folder of a private authority, empty without one."""
-    return os.path.expanduser(os.path.join(own_ca, AUTHORITY_KEY)) if own_ca else ""
-
-
-def key_file_findings(config: Any, own_ca: str) -> Iterator[str]:
-    """Private keys on the controller that others can read."""
-    keys = open_keys([config["tls_key"], config["client_key"], authority_key(own_ca)])
-    for path, mode in sorted(keys.items()):
-        yield f"{path} has a private key, and other users can read it (mode {mode}). Run chmod 600."
-
-
-def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
-    """Errors in the options for TLS and keys (docs/product-rc4.md 2), without secrets.
-
-    For nodes that make their certificates from the secret. ``files``: certificates and key that
-    the inventory has for the node.
-    """
-    yield from key_file_findings(config, own_ca)
-    secret, api_keys = config["cluster_secret"] or "", config["api_keys"]
-    if own_ca or any(files):
+def secret_findings(config: Any) -> Iterator[str]:
+    """Errors in the options for TLS and keys (docs/product-rc4.md 2), without secrets."""
+    secret, api_keys = config["cluster_secret"], config["api_keys"]
+    if not secret:
         yield (
-            "aether_tls_own_ca, aether_tls_ca, aether_tls_cert or aether_tls_key is set, but with"
-            " the API v1 Aether ignores such files. Remove them: certificates come from"
-            " aether_cluster_secret. For nodes with the runbook's API, set aether_api to runbook."
+            "aether_cluster_secret is not set, and no node of this version starts without it."
+            f" Set it, from a vault, to {SHORTEST_SECRET} characters or more."
         )
+    for path, mode in open_keys([config["client_key"]]).items():
+        yield f"{path} has a private key, and other users can read it (mode {mode}). Run chmod 600."
     if secret and (len(secret) < SHORTEST_SECRET or re.search(r"\$\{|\n", secret)):
         yield (
             "aether_cluster_secret needs %d characters or more, else it can be guessed, without"

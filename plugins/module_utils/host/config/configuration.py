@@ -4,8 +4,9 @@
 
 """Makes a node's ``aether.toml`` from the collection's settings and the user's ``aether_config``.
 
-The product drops a file that breaks a rule, ignores wrong values, and shows most values to every
-API key (docs/product.md 1 and 9). So each value is checked here, before a member is touched.
+Aether does not start with a file that breaks a rule, ignores some wrong values, and shows most
+values to every API key (docs/product-rc4.md 2). So each value is checked here, before a member is
+touched.
 """
 
 from __future__ import annotations
@@ -14,7 +15,6 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
@@ -25,7 +25,6 @@ from .sections import Database
 Tree = Mapping[str, Any]
 
 HEAD = "# Managed by the collection pragmatica.aether.\n"
-SIZES = (3, 5, 7)  # in cluster.nodes
 # Only these values have an environment variable: the product turns its "_" into dots, reads some
 # sections in the file alone, and two names mean something else to it.
 VARIABLE = re.compile(
@@ -60,20 +59,17 @@ OWN = {
     "app-http.security_mode": "aether_app_access",
     "app-http.api-keys": "aether_api_keys",
     "app-http.api_keys": "aether_api_keys",
-    "backup": "the state keepers: Aether cannot read what its own backup has written",
-    "storage": "no such section: it ends the node at its start in this Aether version",
+    "management.security_mode": "aether_api_keys",
+    "cloud": "no such section: the admission adapter is the node's provider",
+    "cluster.genesis_voters": "no such key: the launcher sets it for each start",
 }
-NO_EFFECT = re.compile(
-    r"(docker|endpoints|http|kubernetes|node|notification|timeouts|ttm|worker)(\.|$)"
-)
-LATER_EFFECT = ("http", "notification")
-# 1.0.0-rc4 merges these key by key with the resources.toml of a slice, and may know more values.
+NO_EFFECT = re.compile(r"(docker|endpoints|kubernetes|node|timeouts|ttm|worker)(\.|$)")
+# Aether merges these key by key with the resources.toml of a slice, and may know more values.
 OF_SLICES = ("database.", "scheduling.")
 DATABASE = r"database(\.(?!pool_config|properties)[a-z0-9]+)?"
 PORT = r"([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
 SERVER = r"([^/:\[\]\s]+|\[[0-9a-f]*:[0-9a-f:]+\])"
 POSTGRESQL = r'"postgresql://%s(:%s)?/[^/\s]+"' % (SERVER, PORT)
-REPOSITORY = r'\[\]|"(builtin|local|remote:(central|(\w+:)?https?://\S+))"'
 # Path, how its value looks in JSON, and the same in words. For another value the product takes its
 # default, or drops the whole file, without a word.
 RULES = (
@@ -83,28 +79,19 @@ RULES = (
     ("app-http.protocol", '"(h1|h3|both)"', "h1, h3 or both"),
     ("app-http.jwks_url", r'"https?://\S+"', "a URL"),
     ("app-http.(jwks_cache_ttl|clock_skew)_seconds", r"\d+", "a whole number"),
-    ("cluster.environment", '"(local|docker|kubernetes|k8s)"', "local, docker or kubernetes"),
-    ("cluster.nodes", "[357]", "3, 5 or 7"),
     # The plays use HTTP/1.1. With h3 alone, they would find no member.
     ("cluster.ports.management_protocol", '"(h1|both)"', "h1 or both"),
-    (DATABASE + ".async_url", POSTGRESQL, "postgresql://HOST:5432/NAME"),
-    (DATABASE + r"\.port", '"?(0|%s)"?' % PORT, "a port such as 5432"),
-    (DATABASE + r"\.(host|database)", r'"\S+"|\d+', "a name, or leave it out"),
-    (DATABASE + ".(jdbc|r2dbc)_url", "", "async_url: this version has no driver for other URLs"),
-    (DATABASE + ".pool_config", "", "pool_config: {max_connections: 20}"),
-    (DATABASE + r".pool_config.max_connections", r"[1-9]\d*", "a whole number from 1"),
-    (
-        r"database\.(?!pool_config|properties)[a-z0-9]*[A-Z_-].*\..*",
-        "",
-        "lower-case letters and digits in the name",
-    ),
     ("dht.replication.target_rf", r"[1-9]\d*", "a whole number from 1"),
-    ("node.gc", '"(zgc|g1)"', "zgc or g1"),
-    ("node.heap", '"[1-9][0-9]*[mg]"', "a size like 512m or 4g"),
-    ("slice.repositories", REPOSITORY, "builtin, local or remote:URL"),
 )
-# Sections, and the keys without which the product does not use them.
-NEEDED = {DATABASE: ("async_url",), "scheduling.[^.]+": ("interval", "cron", "execution_mode")}
+# The forms of a database that the check of its connection understands.
+OF_DATABASE = {
+    DATABASE + ".async_url": POSTGRESQL,
+    DATABASE + r"\.port": f'"?(0|{PORT})"?',
+    DATABASE + r"\.(host|database)": r'"\S+"|\d+',
+    DATABASE + ".((jdbc|r2dbc)_url|pool_config)": "",
+    DATABASE + ".pool_config.max_connections": r"[1-9]\d*",
+    r"database\.(?!pool_config|properties)[a-z0-9]*[A-Z_-].*\..*": "",
+}
 
 
 class Configuration(NamedTuple):
@@ -113,7 +100,6 @@ class Configuration(NamedTuple):
     ``toml``: the file. ``private``: whether it has a secret, so only the node may read it.
     ``environment``: variables with secrets, for the file that only root reads.
     ``errors``: sentences, each a reason to refuse. ``remarks``: what has no effect.
-    ``settings``: the setting or section of aether_config that an error is about, if any.
     """
 
     toml: str
@@ -121,7 +107,6 @@ class Configuration(NamedTuple):
     environment: dict[str, str]
     errors: list[str]
     remarks: list[str]
-    settings: dict[str, str]
 
 
 def past_limits(wanted: Tree) -> Iterator[str]:
@@ -133,41 +118,25 @@ def past_limits(wanted: Tree) -> Iterator[str]:
         yield f"aether_config {CONFIG_SIZE.exceeded}."
 
 
-def configure(  # pylint: disable=dangerous-default-value
-    own: Tree,
-    wanted: Tree,
-    access: str = "api_key",
-    keys: bool = False,
-    instead: Tree = OWN,
-    is_rc4: bool = False,
+def configure(
+    own: Tree, wanted: Tree, access: str = "api_key", keys: bool = False
 ) -> Configuration:
-    """The configuration of one node.
+    """Make the configuration of one node.
 
     :param own: what the collection sets, by names such as ``cluster.tls``.
     :param wanted: the user's ``aether_config``.
     :param access: who may use the application's port: ``api_key``, ``jwt`` or ``public``.
     :param keys: whether the cluster has API keys.
-    :param instead: what ``aether_config`` may not have, as OWN.
-    :param is_rc4: leave out the rules about sections of slices, known only of earlier releases.
     """
     given = dict(values(wanted))
-    settings = {}
-    remarks = misspelt_sections(given) if is_rc4 else []
+    errors = list(past_limits(wanted))
+    remarks = misspelt_sections(given)
     for name, value in given.items():
-        error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
-        if error:
-            settings[f"aether_config: {name} {error}."] = name
-        elif without_effect:
-            section = without_effect[1]
-            when = (
-                "before Aether 1.0.0-rc4" if section in LATER_EFFECT else "in this Aether version"
-            )
-            remarks.append("aether_config: %s has no effect %s." % (section, when))
-    settings.update(() if is_rc4 else _incomplete(given))
-    errors = [*past_limits(wanted), *settings, *_of_access(given, access, keys)]
-    remarks += ["aether_config: " + d.overruled for d in databases(wanted, {}) if d.overruled]
-    if access == "jwt" or access == "public" and keys:
-        own = {**own, "app-http.security_mode": own.get("app-http.security_mode", "jwt")}
+        if error := _error(name, value):
+            errors.append(f"aether_config: {name} {error}.")
+        elif section := NO_EFFECT.match(name):
+            remarks.append(f"aether_config: {section[1]} has no effect in this Aether version.")
+    errors += _of_access(given, access, keys)
     sections: dict[str, str] = defaultdict(str)
     environment, private = {}, False
     for name, value in {**own, **given}.items():
@@ -182,7 +151,7 @@ def configure(  # pylint: disable=dangerous-default-value
             written = json.dumps(value, ensure_ascii=False, default=str)
             sections[section] += "%s = %s\n" % (key, written)
     toml = HEAD + "\n".join("[%s]\n%s" % section for section in sections.items())
-    return Configuration(toml, private, environment, errors, remarks, settings)
+    return Configuration(toml, private, environment, errors, remarks)
 
 
 def values(tree: Tree, above: str = "") -> Iterator[tuple[str, Any]]:
@@ -208,28 +177,28 @@ def variable(name: str) -> str:
     return "AETHER_" + name.replace(".", "_").upper() if VARIABLE.fullmatch(name) else ""
 
 
-def databases(wanted: Tree, environment: Tree, is_rc4: bool = False) -> list[Database]:
-    """The databases of a configuration, none if one of them has an error.
+def databases(wanted: Tree, environment: Tree) -> list[Database]:
+    """List the databases of a configuration that can be checked, none if one has an unknown form.
 
-    ``environment``: variables of the node, which win over the configuration. ``is_rc4``: the URL
-    wins over the keys beside it, and a section without a user gets one from its slice.
+    ``environment``: variables of the node, which win over the configuration. A section without a
+    user gets one from its slice.
     """
     given = {name: value for name, value in values(wanted) if name.startswith("database")}
-    if any(_error(name, value) for name, value in given.items()):
+    if not all(_can_be_checked(name, value) for name, value in given.items()):
         return []
     found = []
     for name, url in given.items():
         section, _dot, key = name.rpartition(".")
         if key == "async_url" and re.fullmatch(DATABASE, section):
             found.append(_database(section, url, given, environment))
-    if is_rc4:
-        return [_by_its_url(one) for one in found if one.username]
-    return found
+    return [database for database in found if database.username]
 
 
-def _by_its_url(database: Database) -> Database:
-    port = 0 if urlsplit(database.async_url).port else database.port
-    return replace(database, host="", port=port, database="")
+def _can_be_checked(name: str, value: Any) -> bool:
+    if _error(name, value) or "${" in str(value):
+        return False
+    forms = (form for pattern, form in OF_DATABASE.items() if re.fullmatch(pattern, name))
+    return all(_has_form(value, form) for form in forms)
 
 
 def _database(section: str, url: str, given: Tree, environment: Tree) -> Database:
@@ -237,26 +206,24 @@ def _database(section: str, url: str, given: Tree, environment: Tree) -> Databas
         name = "%s.%s" % (section, key)
         return str(environment.get(variable(name), given.get(name) or ""))
 
+    needs_port = not urlsplit(url).port  # the URL wins over the keys beside it
     return Database(
         section,
         url,
         text("username"),
         text("password"),
         connections=given.get(section + ".pool_config.max_connections", 20),
-        host=text("host"),
-        port=int(text("port")) if re.fullmatch(PORT, text("port")) else 0,
-        database=text("database"),
+        port=int(text("port")) if needs_port and re.fullmatch(PORT, text("port")) else 0,
     )
 
 
 # --- what is wrong
 
 
-# pylint: disable-next=dangerous-default-value
-def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> str:
+def _error(name: str, value: Any) -> str:
     """What is wrong with a value of ``aether_config``. Empty if nothing is."""
     parts = value if isinstance(value, list) else [value]
-    for own, instead in refused.items():
+    for own, instead in OWN.items():
         if (name + ".").startswith(own + "."):
             return "is not possible here. Use %s" % instead
     if not re.fullmatch(r"[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*", name):
@@ -267,8 +234,8 @@ def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> 
             " below 2^63, true, false, or a list of these"
         )
     text = "\n".join(map(str, parts))
-    is_unknown = is_rc4 and name.startswith(OF_SLICES)
-    if "${" in text and not (is_unknown or name.startswith("cloud.")):
+    is_unknown = name.startswith(OF_SLICES)
+    if "${" in text and not is_unknown:
         return "has a placeholder, which Aether does not replace. Give the value itself"
     if CREDENTIALS.search(text) and not is_hidden(name):
         return (
@@ -279,7 +246,7 @@ def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> 
             urlsplit(text)
         except ValueError:
             return "is wrong. Use postgresql://HOST:5432/NAME"
-    return "" if is_unknown else broken_rule(name, value)
+    return "" if is_unknown else _broken_rule(name, value)
 
 
 def _is_read(part: Any) -> bool:
@@ -288,31 +255,17 @@ def _is_read(part: Any) -> bool:
     return isinstance(part, (int, float)) and -(2**63) <= part < 2**63  # not for nan
 
 
-def broken_rule(name: str, value: Any) -> str:
-    """Why the product would not take over a value, or its whole file. Empty if it would."""
-    parts = value if value and isinstance(value, list) else [value]
+def _broken_rule(name: str, value: Any) -> str:
+    """Say why Aether would not take over a value, or its whole file. Empty if it would."""
     for pattern, form, words in RULES:
-        fits = all(re.fullmatch(form, json.dumps(part, default=str), re.I) for part in parts)
-        if not fits and re.fullmatch(pattern, name):
-            return "is wrong. Use %s" % words
+        if re.fullmatch(pattern, name) and not _has_form(value, form):
+            return f"is wrong. Use {words}"
     return ""
 
 
-def _incomplete(given: Tree) -> Iterator[tuple[str, str]]:
-    """Find values that need another one. Yields each error with its section."""
-    for section in dict.fromkeys(name.rpartition(".")[0] for name in given):
-        for pattern, needed in NEEDED.items():
-            lacks = ", ".join(key for key in needed if "%s.%s" % (section, key) not in given)
-            if lacks and re.fullmatch(pattern, section):
-                text = "aether_config: %s lacks %s, and Aether would not use it."
-                yield text % (section, lacks), section
-        has_ipv6 = "://[" in str(given.get(section + ".async_url"))
-        if has_ipv6 and re.fullmatch(DATABASE, section) and section + ".host" not in given:
-            text = (
-                "aether_config: Aether misreads the IPv6 address in %s.async_url. Use a name,"
-                " or give the address in %s.host as well, without brackets."
-            )
-            yield text % (section, section), section
+def _has_form(value: Any, form: str) -> bool:
+    parts = value if value and isinstance(value, list) else [value]
+    return all(re.fullmatch(form, json.dumps(part, default=str), re.I) for part in parts)
 
 
 def _of_access(given: Tree, access: str, keys: bool) -> Iterator[str]:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds misspelt sections of a node's configuration, which 1.0.0-rc4 ignores without a word.
+"""Finds misspelt sections of a node's configuration, which Aether ignores without a word.
 
 Applications have sections of their own, so only a name that resembles one of the node's counts.
 """

@@ -42,19 +42,6 @@ class Database:
     def name(self) -> str:
         return self.database or urlsplit(self.async_url).path.strip("/")
 
-    @property
-    def overruled(self) -> str:
-        """Which keys lead the node elsewhere than ``async_url``, as a sentence. Empty if none."""
-        of_url = Database(self.section, self.async_url, "", "")
-        differs = {
-            "host": self.server[0].lower() != of_url.server[0],
-            "port": self.server[1] != of_url.server[1],
-            "database": self.name != of_url.name,
-        }
-        keys = ", ".join(key for key, is_so in differs.items() if is_so)
-        text = "Nodes before 1.0.0-rc4 use %s at %s:%d: in %s these keys win over async_url: %s."
-        return text % (self.name, *self.server, self.section, keys) if keys else ""
-
 
 def settings_in(toml: str) -> dict[str, Any]:
     """The values by dotted name, as configuration.py writes them. Hosts may lack tomllib."""

@@ -7,10 +7,8 @@
 Pure functions. ``start``: what module _aether_service returned. ``wanted``, of which a missing or
 empty one is not checked:
 
-* ``node``: its id; ``peers``: ``id:host:port`` of every member; ``cluster_port``
-* ``release``: the sha256 of the JAR or its first digits; ``banner``: a text in its banner
-* ``tls``: whether the nodes use TLS; ``open``: whether the node answers without a key, though it
-  has keys
+* ``node``: its id; ``cluster_port``; ``release``: the sha256 of the JAR or its first digits
+* ``open``: whether the node answers without a key, though it has keys
 """
 
 from __future__ import annotations
@@ -88,14 +86,6 @@ def placeholders(text: str) -> list[str]:
     return ["line %s: %s = %s" % (number, *match.groups()) for number, match in found if match]
 
 
-def journal_of(start: Facts) -> Journal:
-    return start.get("lines") or ()
-
-
-def first_line(journal: Journal, mark: str) -> str:
-    return next((line for line in journal if mark in line), "")
-
-
 def message_of(journal: Journal, line: str) -> str:
     """A message without its time and source, with the lines that belong to it."""
     after = journal[journal.index(line) + 1 :] if line else ()
@@ -107,7 +97,7 @@ def message_of(journal: Journal, line: str) -> str:
 def _ended(start: Facts, node: str) -> Finding:
     """Say why a process has ended, from its journal or else from its exit code."""
     otherwise = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)
-    journal = journal_of(start)
+    journal = start.get("lines") or ()
     known = ((line, fix) for mark, fix in CAUSES.items() for line in journal if mark in line)
     unknown = (journal[-1] if journal else "", otherwise)
     cause, remedy = next(known, unknown)
@@ -129,17 +119,14 @@ def _of_placeholders(start: Facts, wanted: Facts) -> Iterator[Finding]:
 
 
 def _of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:
-    journal = journal_of(start)
-    runs, release = start.get("sha256") or "", (wanted.get("release") or "").lower()
-    banner = wanted.get("banner") or ""
-    has_other_banner = journal and not any(banner in line for line in journal)
-    if release and runs and not runs.startswith(release) or has_other_banner:
+    runs = start.get("sha256") or ""
+    release = (wanted.get("release") or "").lower()
+    if release and runs and not runs.startswith(release):
         yield Finding(
             "wrong_release",
-            "%s runs another version than the inventory wants: %s, not %s. Install the wanted"
-            " Aether version, then restart the node."
-            % (wanted["node"], runs[:12], banner or release[:12]),
-            evidence="%s %s" % (start.get("jar"), runs),
+            f"{wanted['node']} runs another version than the inventory wants: {runs[:12]}, not"
+            f" {release[:12]}. Install the wanted Aether version, then restart the node.",
+            evidence=f"{start.get('jar')} {runs}",
         )
 
 
@@ -154,7 +141,6 @@ def _of_keys(wanted: Facts) -> Iterator[Finding]:
 
 
 def _of_gossip(start: Facts, wanted: Facts) -> Iterator[Finding]:
-    # The product does not log this (recording startup/swim-port-in-use). Only the host shows it.
     gossip = (start.get("ports") or {}).get("gossip") or {}
     if gossip.get("held_by") == "other":
         port = wanted.get("cluster_port", 8090) + GOSSIP_OFFSET

@@ -5,9 +5,4 @@
 """What runs on this host, who owns its files, and how the collection writes them.
 
 Begin with running.py for reading, and with written_files.py for writing.
-
-Decisions:
-
-* A host that boots decides when its node may start (booting.py). Nodes that start together never
-  find each other. While a playbook holds the lock, the playbook decides.
 """

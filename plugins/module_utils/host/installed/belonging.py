@@ -18,12 +18,6 @@ NODE_ID = re.compile(r"^.*\s[\"']?--node-id=([^\s\"']*)", re.M)
 PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
 INSTALL_DIR = re.compile(rf"-Dpragmatica\.aether\.members=(\S*)/{FOLDER}/{MEMBERS}\b")
 ADVERTISED = re.compile(r"\s--port=(\d+) .*--advertise-host=(\S+)")
-# For a node whose peer list lacks its id.
-LIST_ALL_IDS = (
-    "So the members count nodes that do not exist, and none can restart safely. Give each node"
-    " --node-id, and the same --peers=ID:HOST:PORT,... with all members, restart them, and apply"
-    " the blueprints again."
-)
 
 
 def node_id_of(command: str) -> str:
@@ -52,7 +46,7 @@ def peers_of(command: str) -> list[str]:
 
 
 def has_fresh_ids(unit: str) -> bool:
-    """Tell whether this is a unit of rc4 without a launcher, whose ids have a number."""
+    """Tell whether this is a unit without a launcher, whose ids have a number."""
     return "/note-id.sh " in unit
 
 

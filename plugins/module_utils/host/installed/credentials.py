@@ -2,11 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The certificates and API keys that this host's node runs with, without any secret."""
+"""The API keys that this host's node runs with, without any secret."""
 
 from __future__ import annotations
-
-import re
 
 from ...basics.errors import Data
 from ..config.description import digest
@@ -15,12 +13,9 @@ from ..system.machine import read_text
 from ..system.systemd import read_environment
 from .key_files import DERIVED_KEY, KEY_FILES, KEYS
 
-# A private key may be in the same file.
-CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
-
 
 def running_credentials(service: str, config_dir: str) -> Data:
-    """``authorities`` and ``chain`` as PEM, and ``key_digests``. Empty if no node runs."""
+    """Return ``key_digests``. Empty if no node runs."""
     if not invocation_of(service):
         return {}
     replaced = originals(service)
@@ -31,8 +26,4 @@ def running_credentials(service: str, config_dir: str) -> Data:
 
     keys = at_start(KEY_FILES[KEYS]) or read_environment(at_start("secrets.env")).get(KEYS, "")
     entries = [entry.split(":") for entry in keys.split(";") if entry]
-    return {
-        "authorities": "\n".join(CERTIFICATE.findall(at_start("ca.pem"))),
-        "chain": "\n".join(CERTIFICATE.findall(at_start("node.pem"))),
-        "key_digests": [digest(key) for key, *rest in entries if rest[:1] != [DERIVED_KEY]],
-    }
+    return {"key_digests": [digest(key) for key, *rest in entries if rest[:1] != [DERIVED_KEY]]}

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The files from which a node of 1.0.0-rc4 reads the cluster's secret and the API keys.
+"""The files from which a node reads the cluster's secret and the API keys.
 
 Aether shows its environment and its aether.toml to every API key, and so these have only the paths.
 """

@@ -22,11 +22,14 @@ from ..notes.standby import NOTE, PROOF
 from ..system.unit import UNIT
 from .key_files import KEY_FILES
 from .launcher_files import FOLDER as LAUNCHER
-from .running import CERTIFICATES, ENVIRONMENT_FILES, START_PROGRAMS
+from .running import ENVIRONMENT_FILES, NOTE_ID
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
+# Only uninstall still meets these, on the host of an April build.
+BOOTING = "booting.py"
+CERTIFICATES = ("ca.pem", "node.pem", "node.key")
 # Beside the releases.
-PROGRAMS = ("current", *START_PROGRAMS, "maintenance", *notes.OF_STEPS, NOTE, PROOF)
+PROGRAMS = ("current", BOOTING, NOTE_ID, "maintenance", *notes.OF_STEPS, NOTE, PROOF)
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 IN_STORAGE = ("storage/ids", "storage/stream-segments")

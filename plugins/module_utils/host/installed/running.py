@@ -20,6 +20,7 @@ from ...api.redaction import is_secret_option
 from ...basics.errors import Data, with_code
 from ..config.description import digest, permissions_of, setting_digests, unit_digests
 from ..config.sections import settings_in
+from ..jars.node_jar import april_refusal
 from ..notes.notes import RUNNING, USED_IDS
 from ..notes.pending_files import originals
 from ..system.machine import read_text
@@ -30,15 +31,14 @@ from .drop_in_changes import changed_since_note, read_at_start
 from .key_files import KEY_FILES, SECRET, with_key_files
 
 NOT_OURS = (
-    "the collection has not written %s. The playbook adopt takes over a cluster that was installed"
-    " by hand. If no node needs such a file, move it away."
+    "the collection has not written %s. It operates only nodes that it has installed. If no node"
+    " needs such a file, move it away."
 )
 SECRET_ARGUMENT = re.compile(r"((?:secret|passw|token|key)[\w.-]*=).+", re.I)
 SECRET_OPTIONS = "secrets.options"  # of Java, which reads them with @FILE
 # What a process gets at its start. In each, the collection's lines stand between markers.
 ENVIRONMENT_FILES = ("aether.env", "secrets.env", SECRET_OPTIONS)
-CERTIFICATES = ("ca.pem", "node.pem", "node.key")
-START_PROGRAMS = ("booting.py", "note-id.sh")  # in aether_install_dir
+NOTE_ID = "note-id.sh"  # in aether_install_dir; a unit without a launcher runs it
 
 
 def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
@@ -50,12 +50,10 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
     settings = drop_ins(service)
     unit_text = read_text(UNIT % service)
     texts = {toml: read_text(toml), **{path: own_lines(read_text(path)) for path in shared}}
-    certificates = [f"{folder}/{name}" for name in CERTIFICATES]
-    texts.update({path: read_text(path) for path in certificates if path in texts[toml]})
     key_files = [f"{folder}/{name}" for name in KEY_FILES.values()]
     texts.update({path: read_text(path) for path in key_files if path in unit_text})
-    programs = [f"{given['install_dir']}/{name}" for name in START_PROGRAMS]
-    files = [UNIT % service, *texts, *(path for path in programs if path in unit_text)]
+    program = f"{given['install_dir']}/{NOTE_ID}"
+    files = [UNIT % service, *texts, *([program] if program in unit_text else [])]
     changed = _changed_since_start(given, files, settings) if command else []
     replaced = _replaced_texts(service, shared) if command else {}
     at_start = {UNIT % service: unit_text, **texts, **replaced}
@@ -123,6 +121,12 @@ def refuse_foreign(module: Any, paths: Sequence[str]) -> None:
     if paths:
         text = "No changes were made on this host: " + NOT_OURS % " and ".join(paths)
         module.fail_json(msg=with_code(text, "not_ours"), foreign=paths)
+
+
+def refuse_april(module: Any, releases: Mapping[str, Data]) -> None:
+    """Let the module fail if the current one of these installed releases is an April build."""
+    if why := april_refusal("No changes were made. This host has", releases.get("current")):
+        module.fail_json(msg=why, failure={"kind": "release"})
 
 
 def newer(paths: Iterable[str], than: str) -> list[str]:

@@ -43,8 +43,6 @@ def secret_files(service: str) -> dict[str, str]:
             files[f"{folder}/{name}"] = of_others
     if _is_secret_configuration(f"{folder}/aether.toml"):
         files[f"{folder}/aether.toml"] = ""
-    if _mode_of(f"{folder}/node.key") == stat.S_IRUSR:  # as role aether_tls writes it
-        files[f"{folder}/node.key"] = ""
     return files
 
 

@@ -8,10 +8,8 @@ from __future__ import annotations
 
 import os
 import re
-import signal
 import time
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from typing import Any
 
 from ...api.redaction import (
@@ -40,7 +38,6 @@ TAIL = 200  # lines
 KILLED = ("2", "3")  # ExecMainCode of a process that a signal ended
 KEY_TABLE = re.compile(r"^\s*\[\s*app-http\.api-keys\.\s*[\"']?([^\"'\]\n]+)", re.M)
 SECRET_VALUE = re.compile(r"^\s*(?:cluster_secret|[\w.-]*password)\s*=\s*[\"']?([^\"'\n]+)", re.M)
-KILL_AFTER = 30.0  # seconds; a node stops within 4 (docs/product.md 1)
 SHORTEST_SECRET = 4  # shorter texts occur in ordinary words
 
 
@@ -98,16 +95,6 @@ def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:
     if timeout > 0:
         wait_for(is_decided, timeout)
     return properties(module)
-
-
-def end(identity: str) -> None:
-    """End the process with this identity as systemd would, if it still runs."""
-    process = Process(int(identity.partition(":")[0]))
-    for number in (signal.SIGTERM, signal.SIGKILL):
-        if process.identity == identity:
-            with suppress(ProcessLookupError):
-                os.kill(process.pid, number)
-        wait_for(lambda: process.identity != identity, KILL_AFTER)
 
 
 def journal(module: Any, invocation: str) -> tuple[list[str], bool]:

@@ -15,9 +15,10 @@ from collections.abc import Mapping
 from glob import escape, glob
 from typing import Any
 
-from ...basics.errors import Data
+from ...basics.errors import Data, with_code
 from ...basics.files import ZIP_ERRORS
-from ...basics.release import APRIL_CANDIDATE, Release, of_version
+from ...basics.release import ALPHA, APRIL_CANDIDATE, Release, of_version, refusal
+from ..system.unit import named_in
 from .archive import HEAD
 
 POM = "META-INF/maven/org.pragmatica-lite.aether/node/pom.properties"
@@ -52,6 +53,25 @@ def installed(install_dir: str) -> dict[str, Data]:
     folders = [*glob(escape(install_dir) + "/releases/*"), install_dir + "/current"]
     found = {os.path.basename(f): of_jar(f + "/aether-node.jar") for f in folders}
     return {name: release._asdict() for name, release in found.items() if release}
+
+
+def releases_of_unit(unit: str) -> dict[str, Data]:
+    """As ``installed``, but only the release with which the unit of a node starts."""
+    install_dir = named_in(unit).get("install_dir")
+    release = install_dir and of_jar(f"{install_dir}/current/aether-node.jar")
+    return {"current": release._asdict()} if release else {}
+
+
+def is_april(release: Mapping[str, Any] | None) -> bool:
+    """Tell whether these are the fields of an April build."""
+    return (release or {}).get("generation") == ALPHA
+
+
+def april_refusal(subject: str, release: Mapping[str, Any] | None) -> str:
+    """Refuse an April build by name, as ``refusal`` does. Empty for any other release."""
+    if not (release and is_april(release)):
+        return ""
+    return with_code(refusal(subject, Release(**release)), "release")
 
 
 def generation_on(seen: Mapping[str, Any]) -> str:

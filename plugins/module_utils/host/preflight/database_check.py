@@ -68,8 +68,7 @@ def check(databases: Sequence[Database], seconds: float) -> tuple[dict[Database,
         cannot = "This host cannot use the database %s at %s as %s" % (database.name, server, user)
         if not isinstance(answer, Limits):
             why = answer or "no answer within %.0f s" % seconds
-            text = "%s: %s. %s. %s" % (cannot, why, START % database.section, database.overruled)
-            refused[database] = text.rstrip()
+            refused[database] = f"{cannot}: {why}. {START % database.section}."
         elif answer == NONE_LEFT:
             fewer = FEWER % "the limit of the server, the user or the database"
             refused[database] = "%s: all its connections are in use. %s." % (cannot, fewer)

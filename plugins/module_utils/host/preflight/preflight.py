@@ -38,10 +38,11 @@ from ...cluster.load.sizing import (
     profile_in_words,
     usual_profile,
 )
+from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.port_rules import lowest_port, unusable_port
-from ...cluster.members.refusals import MOST, SMALLEST
 from ..config.config_rules import list_findings
 from ..installed.identity import Identity, explain
+from ..jars.node_jar import is_april
 from ..system.ports import KEEPER, named_ports
 from .clocks import clock_findings
 from .listening import LISTENER
@@ -67,24 +68,23 @@ OF_NEW_HOST = "Fix it, or put another host in its place in aether_nodes."
 
 def check_hosts(
     entries: Sequence[Entry],
-    allow_even: bool = False,
+    _shim: bool = False,
     leaving: Sequence[str] = (),
     accept: Sequence[str] = (),
-    retired: int = 0,
+    _shim2: int = 0,
     access: Iterable[Finding] = (),
 ) -> list[Finding]:
     """All findings, errors first.
 
     ``leaving``: ids of members that leave the cluster. ``accept``: codes of errors that are
-    warnings instead. ``retired``: number of retired members, which stay in the peer lists.
-    ``access``: findings about the access to running nodes.
+    warnings instead. ``access``: findings about the access to running nodes.
     """
     reached = [entry for entry in entries if entry["facts"]]
     staying = [entry for entry in entries if entry["wants"]["id"] not in leaving]
     found = [
         *access,
         *_key_warnings(entries),
-        *_size(retired + len(staying), allow_even),
+        *_size(len(staying)),
         *_other_ids(entries),
         *_lists(entries, leaving),
         *_used_twice(entries),
@@ -117,22 +117,15 @@ def lines(findings: Iterable[Finding]) -> Iterator[str]:
 # --- the cluster
 
 
-def _size(count: int, allow_even: bool) -> Iterator[Finding]:
-    fact = f"The cluster would have {count} members."
+def _size(count: int) -> Iterator[Finding]:
     if count <= 1:
         yield Finding("size", ONE_NODE)
-    elif count > MOST:
-        text = f"{fact} More than {MOST} were never tried: each write waits for most of them."
-        yield Finding("size", text, level=WARNING)
-    elif count % 2 == 0 and allow_even:
-        text = f"{fact} That survives no more failures than one member less."
-        yield Finding("size", text, level=NOTE)
-    elif count % 2 == 0:
+    elif count not in SIZES:
+        fix = "put one more host into" if count < max(SIZES) else "take hosts out of"
         yield Finding(
             "size",
-            f"{fact} It needs an odd number from {SMALLEST} to {MOST}, so put one more host into"
-            " aether_nodes. To allow an even number for some time, set"
-            f" {named('aether_allow_even=true')}.",
+            f"The cluster would have {count} members. It needs an odd number from {min(SIZES)} to"
+            f" {max(SIZES)}, so {fix} aether_nodes.",
         )
 
 
@@ -164,12 +157,11 @@ def _identity(entry: Entry) -> Identity:
 
 
 def _lists(entries: Sequence[Entry], leaving: Sequence[str]) -> Iterator[Finding]:
-    """Running members that the inventory lacks (docs/product.md 1)."""
+    """Running members that the inventory lacks."""
     running = {}
     for entry in entries:
         peers = entry["facts"]["peers"] if entry["facts"] else []
-        # Those of the runbook have no ids.
-        running[entry["wants"]["id"]] = [p.split(":")[0] for p in peers if p.count(":") > 1]
+        running[entry["wants"]["id"]] = [peer.partition(":")[0] for peer in peers]
     installed = [_identity(entry).installed for entry in entries]  # see _other_ids
     for sentence in list_findings([*leaving, *running, *installed], running):
         yield Finding("lists", sentence)
@@ -248,7 +240,9 @@ def _releases(entry: Entry) -> Iterator[Finding]:
     """Names the release of the inventory, and that of the host if its node uses another."""
     facts, wants = entry["facts"] or {}, entry["wants"]
     is_used = facts.get("active") or not (wants["jar"] or wants["jar_url"])
-    current = is_used and facts.get("jar_releases", {}).get("current")
+    current = facts.get("jar_releases", {}).get("current")
+    if not (is_used or is_april(current)):
+        current = None
     wanted = entry["jar"].get("release")
     for subject, data in (
         ("The JAR of the inventory is", wanted),

@@ -19,7 +19,7 @@ QUESTION = b"GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r
 def reacts(port: int, address: str = "") -> bool | None:
     """Whether the port answers, or closes the connection without an answer.
 
-    One with TLS does that (docs/product.md 7). None if it listens on another address.
+    One with TLS does that. None if it listens on another address.
     """
     place = LOOPBACK.get(address, address), port
     try:

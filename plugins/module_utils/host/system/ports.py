@@ -22,14 +22,11 @@ class Port(NamedTuple):
 
 
 def named_ports(wants: Mapping[str, Any]) -> list[Port]:
-    """The ports of a node with their protocols (docs/product-rc4.md 2), without invalid ones.
-
-    With ``cluster_protocol`` tcp (releases before QUIC) no gossip port is known.
-    """
-    cluster, is_old = wants["cluster_port"], wants["cluster_protocol"] == "tcp"
+    """The ports of a node with their protocols (docs/product-rc4.md 2), without invalid ones."""
+    cluster = wants["cluster_port"]
     found = [
-        Port("cluster", "tcp" if is_old else "udp", cluster),
-        Port("gossip", "udp", 0 if is_old else cluster + GOSSIP_OFFSET),
+        Port("cluster", "udp", cluster),
+        Port("gossip", "udp", cluster + GOSSIP_OFFSET),
         Port("management", "tcp", wants["management_port"]),
         Port("app-http", "tcp", wants["app_http_port"]),
     ]

@@ -181,6 +181,4 @@ def foreign(own_unit: str, loaded_unit: str, toml: str) -> list[str]:
     """
     units = [path for path in [own_unit if os.path.exists(own_unit) else loaded_unit] if path]
     found = [path for path in units if is_foreign(path)]
-    text = read_text(own_unit)
-    is_unused = text and not found and "--config=" not in text  # with the runbook's API
-    return found + ([toml] if is_foreign(toml) and not is_unused else [])
+    return found + ([toml] if is_foreign(toml) else [])

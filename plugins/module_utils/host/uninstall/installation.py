@@ -38,7 +38,7 @@ from ..installed.ownership import (
 )
 from ..installed.running import ENVIRONMENT_FILES
 from ..jars.shared_jars import Repository, links_to, repositories
-from ..notes.notes import COPIES, IN_MEMORY, OLDER, RECORD
+from ..notes.notes import IN_MEMORY
 from ..system.machine import read_text
 from ..system.process import processes
 from ..system.shared_file import with_lines
@@ -49,6 +49,10 @@ NEEDRESTART = "/etc/needrestart/conf.d/%s.conf"
 OF_EXPORTER = ("exporter.json", "secrets.env", "written.json")
 # Ours if they belong to its user.
 EXPORTER_TLS = ("ca.pem", "client.pem", "client.key", "side_*.pem", "side_*.key")
+# What the playbook adopt of collection 0.15.0 has kept of an April node that was installed by hand.
+COPIES = "/var/backups/%s-before-adopt"
+RECORD = COPIES + "/node.json"
+OLDER = "older.json"  # among the copies: what it found under names that the collection uses
 NO_LOGIN = "/usr/sbin/nologin"
 FIRST_PERSON = 1000  # lower ids of users and groups are those of the system
 
@@ -264,7 +268,7 @@ def _link_chain(path: str) -> list[Path]:
 
 
 def _certificates(folder: str, unit: str) -> list[str]:
-    """Role aether_tls writes them together, with a key that only the node's user can read."""
+    """Role aether_tls wrote them together, with a key that only the node's user can read."""
     key = folder + "/node.key"
     is_written = _belongs_to(key, named_in(unit).get("user", "")) and (
         stat.S_IMODE(os.lstat(key).st_mode) == stat.S_IRUSR
