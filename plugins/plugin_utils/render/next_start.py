@@ -10,6 +10,7 @@ from ansible.errors import AnsibleError
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.members.member_step import MemberStep
+from ...module_utils.cluster.members.plan import Step
 from ...module_utils.host.installed.running import NOT_OURS
 from ..inventory.cluster import SERVICE_OPTIONS, Inventory, member_of, members_of
 from ..run.build_step import repositories_of
@@ -37,10 +38,9 @@ def next_start(inventory: Inventory) -> Data:
     if problems:
         message = f"No changes were made on {variables.host}. {' '.join(problems)}"
         raise AnsibleError(with_code(message, "configuration"))
+    entries = tuple(state.peers or (member["peer"] for member in members_of(inventory.nodes)))
     step = MemberStep(
-        node=own["id"],
-        action="",
-        entries=tuple(state.peers or (member["peer"] for member in members_of(inventory.nodes))),
+        Step(own["id"], "", entries=entries),
         group=state.default_group,
         repositories=repositories_of(run),
     )

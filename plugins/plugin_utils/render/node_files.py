@@ -19,11 +19,11 @@ from ansible.utils.vars import merge_hash
 from ...module_utils.api.admin_key import admin_key
 from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.members.launch_rules import SIZES
 from ...module_utils.cluster.members.member_step import MemberStep
+from ...module_utils.cluster.members.plan import Step
+from ...module_utils.host.config.config_rules import SIZES
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import node_configuration, node_environment, setting_findings
-from ...module_utils.host.config.rc4_node import Node
 from ...module_utils.host.config.sections import Database
 from ...module_utils.host.installed.key_files import DERIVED_KEY, KEY_FILES, KEYS, SECRET
 from ...module_utils.host.installed.running import SECRET_OPTIONS
@@ -39,17 +39,16 @@ from .units import UNIT, unit
 TEMPLATE = "aether_service/templates/node.service.j2"
 STOP_TIMEOUT = 40  # seconds; the node gives up its own stop after 35
 # Of a node that is not changed.
-NO_STEP = MemberStep(node="n1", action="", entries=("n1:h:1",))
+NO_PEERS = ("n1:h:1",)
+NO_STEP = MemberStep(Step("n1", "", entries=NO_PEERS))
 
 
 class NodeFiles:
     """``step``: has what the node starts with."""
 
-    kind = Node()  # shim
-
     def __init__(self, variables: Variables, step: MemberStep = NO_STEP):
         self.variables, self.step = variables, step
-        self.node_id = step.node_id or step.node
+        self.node_id = step.planned.node_id or step.planned.node
         self.wanted = merge_hash(self["config"], self["host_config"])
         derives_key = self["app_access"] != "public" and bool(self["cluster_secret"])
         self.has_keys = has_keys(variables) or derives_key
@@ -84,7 +83,7 @@ class NodeFiles:
         if self.step.lock:
             more = {"seconds": self["lock_seconds"], "path": self["lock_path"]}
             found["lock"] = {**self.step.lock, **more}
-        if self.step.action == "stop":
+        if self.step.planned.action == "stop":
             leaves = not self.step.stays_member
             found.update(enabled=False, absent=[], remove_secrets=leaves)
             return {**found, "purge": self["purge"] and leaves}
@@ -140,11 +139,11 @@ class NodeFiles:
         )
 
     def unit(self) -> str:
-        addresses = dict(entry.split(":")[:2] for entry in self.step.entries)
+        addresses = dict(entry.split(":")[:2] for entry in self.step.planned.entries)
         return unit(
             TEMPLATE,
             self.variables,
-            member=plain_value(self.step.node, "aether_node_id"),
+            member=plain_value(self.step.planned.node, "aether_node_id"),
             address=addresses.get(self.node_id, ""),
             group=plain_value(self.group, "aether_user_group"),
             java=plain_value(java_of(self.variables), "aether_java"),

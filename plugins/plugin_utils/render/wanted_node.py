@@ -16,6 +16,7 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.members.member_step import MemberStep
+from ...module_utils.cluster.members.plan import Step
 from ...module_utils.host.config.description import (
     digest,
     permissions,
@@ -25,7 +26,7 @@ from ...module_utils.host.config.description import (
 from ...module_utils.host.installed.running import text_of, without_secrets
 from ...module_utils.operations.members.plan.comparison import USE_PORT
 from ..inventory.variables import Variables, value_of
-from .node_files import NO_STEP, NodeFiles
+from .node_files import NO_PEERS, NodeFiles
 
 COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
 
@@ -36,9 +37,7 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
     ``seen``: of _aether_host_info. What a plan decides stays as it is there, such as the peer list.
     """
     step = MemberStep(
-        node=node_id,
-        action="",
-        entries=tuple(seen["peers"] or NO_STEP.entries),
+        Step(node_id, "", entries=tuple(seen["peers"] or NO_PEERS)),
         group=seen["default_group"],
         repositories=tuple(seen["repositories"]),
     )

@@ -38,9 +38,8 @@ from ...cluster.load.sizing import (
     profile_in_words,
     usual_profile,
 )
-from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.port_rules import lowest_port, unusable_port
-from ..config.config_rules import list_findings
+from ..config.config_rules import SIZES, list_findings
 from ..installed.identity import Identity, explain
 from ..jars.node_jar import is_april
 from ..system.ports import KEEPER, named_ports
