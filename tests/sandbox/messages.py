@@ -28,7 +28,8 @@ from urllib.parse import parse_qs, urlencode
 
 from client import Repeated, send
 from hosts import Pool
-from reachable import APPLICATION_PORT
+
+APPLICATION_PORT = 8070
 
 EVERY = 0.1  # seconds between two messages
 TIMEOUT = 1.0  # seconds; a dead host must not hold up the messages to the others for long
