@@ -40,7 +40,6 @@ class WantedNode:
     setting_digests: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     permissions: Mapping[str, str] = field(default_factory=dict)
     secret_digest: str = ""
-    unread_certificates: str = ""  # why ``digests`` lacks them
     has_keys: bool = False
     readable_passwords: Sequence[str] = ()  # settings that Aether shows to callers below ADMIN
     environment: Sequence[str] = ()
@@ -52,51 +51,73 @@ class WantedNode:
 
 
 @dataclass(frozen=True)
+class Settings:
+    """What else the inventory asks of the host, and of its step."""
+
+    management_port: int = 0
+    own_names: Sequence[str] = ()  # as in host/installed/identity.py
+    wanted_release: str = ""  # the first digits of the checksum of the inventory's JAR
+    wanted_jar: Data = field(default_factory=dict)  # which Aether that is
+    installed: bool = False  # aether_release: the host must have that JAR already
+    graceful: bool = False
+    checks_application: bool = False  # it has aether_check_path
+    watches_balancer: bool = False  # its step reads the keepers' records of health checks
+    keeps_states: bool = True  # aether_keeper; without it, saved states are only leftovers
+    keeper_port: int = 0
+    has_hooks: bool = False
+    runs_tasks_first: bool = False  # the user's tasks may change the host before its node starts
+    accepted: Sequence[str] = ()  # aether_preflight_accept
+    maintenance: str | None = None  # what rolling_reboot does here
+
+
+@dataclass(frozen=True)
+class Problems:
+    """What is wrong with the host's variables."""
+
+    errors: Sequence[str] = ()  # why its node cannot have them
+    check_problem: str = ""  # why its step cannot use aether_check_path or its headers
+    lockout: str = ""  # why the new API keys would lock somebody out
+    filter_problem: str = ""  # for status: one of FILTER_PROBLEMS
+
+
+@dataclass(frozen=True)
+class Services:
+    """The services that were found on the host."""
+
+    installed_id: str = ""  # the member whose unit is there
+    has_keeper: bool = False
+    keeper_answers_locally: bool = False
+
+
+@dataclass(frozen=True)
 class Host:
+    # What the inventory asks for
     id: str = ""
     host: str = ""  # its name in the inventory
     cluster: str = "aether"  # the name under which its keeper saves states
     endpoint: str = ""  # ID=URL
     peer: str = ""  # ID:ADDRESS:PORT
     socket: str = ""  # ADDRESS:PORT
-    management_port: int = 0
     in_play: bool = False
-    retired: bool = False  # a removed node that stays in the peer lists
-
-    state: HostState = field(default_factory=HostState)
+    wanted: WantedNode = field(default_factory=WantedNode)
+    settings: Settings = field(default_factory=Settings)
+    problems: Problems = field(default_factory=Problems)
+    # What was observed
     is_reached: bool = False
     is_compared: bool = False  # only root sees all that counts
     not_seen: str = ""  # why it is not compared
-    installed_id: str = ""  # the member whose unit is there
-    own_names: Sequence[str] = ()  # as in host/installed/identity.py
-    adoption: Data | None = None  # its node, if that was installed by hand
+    state: HostState = field(default_factory=HostState)
+    services: Services = field(default_factory=Services)
 
-    wanted: WantedNode = field(default_factory=WantedNode)
-    wanted_release: str = ""  # the first digits of the checksum of the inventory's JAR
-    wanted_jar: Data = field(default_factory=dict)  # which Aether that is
-    wanted_generation: str = ""
-    installed: bool = False  # aether_release: the host must have that JAR already
-    is_public: bool = False  # aether_app_access: public, with API keys
-    graceful: bool = False
-    must_drain: bool = False  # its step fails if the drain is refused
-    makes_room: bool = False  # for that drain
-    tries_drain: bool = False  # aether_drain asks for one, and lets it fail
-    checks_application: bool = False  # it has aether_check_path
-    drain_allow: Sequence[str] = ()
-    watches_balancer: bool = False  # its step reads the keepers' records of health checks
-    check_problem: str = ""  # why its step cannot use aether_check_path or its headers
-    keeps_states: bool = True  # aether_keeper; without it, saved states are only leftovers
-    has_keeper: bool = False
-    keeper_answers_locally: bool = False
-    keeper_port: int = 0
-    has_hooks: bool = False
-    runs_tasks_first: bool = False  # the user's tasks may change the host before its node starts
-    accepted: Sequence[str] = ()  # aether_preflight_accept
-    maintenance: str | None = None  # what rolling_reboot does here
-    errors: Sequence[str] = ()  # about wrong variables
-    lockout: str = ""  # why the new API keys would lock somebody out
-    filter_problem: str = ""  # for status: one of FILTER_PROBLEMS
-    certificate_problem: str = ""  # why its node must not start with the inventory's files
+    def __getattr__(self, name):  # TEMPORARY
+        gone = dict(retired=False, adoption=None, wanted_generation="", certificate_problem="")
+        for part in (
+            gone,
+            *(vars(vars(self)[n]) for n in ("settings", "problems", "services") if n in vars(self)),
+        ):
+            if name in part:
+                return part[name]
+        raise AttributeError(name)
 
     @property
     def wants_tls(self) -> bool:
@@ -104,16 +125,19 @@ class Host:
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Host:
-        """``data``: an element of the option ``hosts``, as plugin_utils/hosts/facts.py fills it."""
+        """Read an element of the option ``hosts``, as plugin_utils/hosts/facts.py fills it."""
         seen = data.get("seen") or {}
         state = HostState(**fields_in(HostState, seen))
         is_root = all(obstacle["code"] != "not_root" for obstacle in state.obstacles)
         known = fields_in(cls, data)
         known.update(
-            state=state,
+            wanted=WantedNode(**fields_in(WantedNode, data.get("wanted") or {})),
+            settings=Settings(**fields_in(Settings, data)),
+            problems=Problems(**fields_in(Problems, data)),
             is_reached=bool(seen),
             is_compared="foreign" in seen and is_root,
-            wanted=WantedNode(**fields_in(WantedNode, data.get("wanted") or {})),
+            state=state,
+            services=Services(**fields_in(Services, data)),
         )
         return cls(**known)
 

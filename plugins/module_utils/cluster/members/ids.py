@@ -18,7 +18,7 @@ def id_of(name: str, number: int) -> str:
 
 
 def name_in(own_id: str) -> str:
-    """The inverse of id_of. Only for ids in a unit of rc4 that the collection has written."""
+    """The inverse of id_of. Only for ids in a unit that the collection has written."""
     found = NUMBERED.fullmatch(own_id)
     return found[1] if found else own_id
 

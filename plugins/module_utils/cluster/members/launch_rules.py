@@ -24,6 +24,7 @@ from dataclasses import dataclass, field
 from ..quorum import majority
 from .ids import fresh_number, id_of, name_in, number_of
 
+SIZES = (3, 5, 7, 9)  # the numbers of members that Aether runs with
 FOUNDERS = 3  # the size at forming is the cluster's floor for ever
 PRESENT = ("Member", "Suspect", "Departing")  # states of a process that is not given up
 

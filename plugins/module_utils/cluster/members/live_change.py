@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Orders the steps by which a running cluster of 1.0.0-rc4 changes. A pure function of one look.
+"""Orders the steps by which a running cluster changes. A pure function of one look.
 
 1. Members without a seat join: each dead seat alone, and new seats by two.
 2. Members restart, first those with a damaged copy, and the leader last.
@@ -15,8 +15,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from .plan import Step, Want
-from .seats import Seats
+from .plan import Step
+from .situation import Situation
 
 STOPS_AND_SHRINKS = (
     "{name} stops, and the cluster shrinks to {seats} seats at once. In between, it may not survive"
@@ -45,12 +45,13 @@ def growth_steps(joiners: Sequence[str], seated: Sequence[str], seats: int) -> l
 class LiveChange:
     """``joiners``, ``restarts``: members that stay, and have no seat, or are to restart."""
 
-    def __init__(self, seats: Seats, want: Want, joiners: Sequence[str], restarts: Sequence[str]):
-        self.seats = seats
-        self.want = want
+    def __init__(self, cluster: Situation, joiners: Sequence[str], restarts: Sequence[str]):
+        self.seats = cluster.seats
+        self.want = cluster.want
+        self.observed = cluster.observed
         self.joiners = joiners
         self.restarts = restarts
-        self.seated = [name for name in seats.seated if name not in joiners]
+        self.seated = [name for name in self.seats.seated if name not in joiners]
 
     def steps(self) -> list[Step]:
         joins = self._joins()
@@ -84,7 +85,7 @@ class LiveChange:
 
     def _restarts(self, members: Sequence[str], size: int) -> Iterator[Step]:
         leader = self.seats.look.leader
-        damaged = self.want.damaged
+        damaged = self.observed.damaged
         for name in sorted(self.restarts, key=lambda name: (name not in damaged, name == leader)):
             if name in damaged:
                 reason = f"{name} restarts, because it has a damaged copy of a partition."
@@ -95,7 +96,7 @@ class LiveChange:
     def _stops(self, members: Sequence[str], size: int) -> Iterator[Step]:
         want = self.want
         for name in want.remove:
-            if name not in (*members, *want.disabled, *want.gone):
+            if name not in (*members, *self.observed.disabled, *want.gone):
                 yield Step(name, "stop", (), f"{name} has left: its service is disabled.")
         if _seats_for(members) != (size if self.joiners else self.seats.wanted or size):
             yield self._resize(members, _seats_for(members))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...host.config.rc4_node import Node
+from .launch_rules import SIZES
 
 IS_DOWN = (
     "The cluster is down, and the host of {names} does not answer. A new cluster needs at least"
@@ -33,11 +33,11 @@ def way_without(lost: Sequence[str], others: int, is_down: bool) -> str:
 
 def _fit_size(hosts: int) -> str:
     """Say how to get a number of hosts with which a cluster forms. Empty if this is one."""
-    missing = min((size - hosts for size in Node.SIZES if size >= hosts), default=0)
+    missing = min((size - hosts for size in SIZES if size >= hosts), default=0)
     if not missing:
         return ""
     new_hosts = "one new host" if missing == 1 else f"{missing} new hosts"
     addition = f"add {new_hosts} to the cluster's group in the inventory"
-    if hosts > min(Node.SIZES):
+    if hosts > min(SIZES):
         return f"{addition}, or one more member to aether_remove. Then "
     return f"{addition}. Then "

@@ -2,213 +2,190 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What an operator wants, and the plan that leads there."""
+"""What an operator asks for, what the hosts show, and the plan that leads from there to it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, fields
 from typing import Any, TypeVar
 
 from ...basics.errors import Data
 from ...basics.findings import Finding
 
 AnyStep = TypeVar("AnyStep", bound="Step")
-PREPARE = "prepare"
-FINISH = "finish"
-# The play of a step with a short peer list. Its outcome decides the order of the next play's hosts.
-EARLY_PLAY = 0
-
-
-@dataclass(frozen=True)
-class Step:
-    """One change of one node.
-
-    ``action``: ``restart``; ``join``: start a node that does not run; ``stop`` and disable;
-    ``form``: start without a majority (a node that runs is stopped before).
-    ``prepare`` and ``finish`` change no node: they take it out of service, or put it into service.
-    ``peers``: the peer list that the node starts with; when it stops, the one of the others.
-    ``earlier``: for ``form``, the ids that the node must connect to. ``all_stopped``: every
-    node of the cluster was stopped before, so none holds an old connection.
-    ``has_short_list``: a new node joins before any member restarts, and its list lacks the leader.
-
-    What operations/members/plan/steps.py adds: ``number`` in the plan, which has ``count`` steps (0
-    without a plan); ``play`` that does it; ``host`` in the inventory. ``new``: the node was no
-    member before. ``drain``: its slices can move before. ``trial``: for so many seconds the member
-    must be as good as the others. ``endpoints``: of the nodes in its peer
-    list. ``former``, ``release``: what the node ran, and starts with. ``release_from``: the host
-    that has ``release``, if this one lacks it. ``running``: the members that answer before this
-    step. ``untried``: a member that an earlier run has upgraded; it has the trial instead, before
-    this step. ``precedes_stop``: the next step stops or restarts a member.
-    ``raised_counts``: the instance counts that rise once the node has joined.
-    ``most_instances``: the count that a graceful removal keeps each slice at or below; else 0.
-
-    What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id of a
-    founder; empty if the id is the node's name, or if its launcher chooses it.
-    """
-
-    node: str
-    action: str
-    peers: tuple[str, ...] = ()
-    reason: str = ""
-    earlier: tuple[str, ...] = ()
-    all_stopped: bool = False
-    has_short_list: bool = False
-    number: int = 1
-    count: int = 0
-    play: int = 1
-    host: str = ""
-    new: bool = False
-    drain: bool = False
-    precedes_stop: bool = False
-    most_instances: int = 0
-    trial: float = 0.0
-    untried: str = ""
-    node_id: str = ""
-    entries: tuple[str, ...] = ()
-    endpoints: tuple[str, ...] = ()
-    former: str = ""
-    release: str = ""
-    release_from: str = ""
-    running: tuple[str, ...] = ()
-    ran: tuple[str, ...] = ()  # the slices that ran before the first step
-
-    # While members have the old address of a new node (generations/alpha/order/new_address.py):
-    skips_drain: bool = False  # whatever the inventory says
-    is_urgent: bool = False  # a restart that follows the step before it without any wait
-    precedes_urgent: bool = False
-
-    raised_counts: Mapping[str, int] = field(default_factory=dict, hash=False)
-    # Each member's peer list before this step, for an API that shows none.
-    disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
-    # Wanted instances and minimum of each slice before the first step.
-    numbers: Mapping[str, Sequence[int]] = field(default_factory=dict, hash=False)
-    # Where each process has a fresh id:
-    seats: int = 0  # how many the cluster is to have once the step is done; 0 keeps the number
-    awaits_partner: bool = False  # a joiner that gets its seat only together with a later one
-    only_resizes: bool = False  # the member runs, and stays as it is
-    has_new_files: bool = False  # the restart changes its configuration
-
-    @property
-    def running_after(self) -> tuple[str, ...]:
-        others = tuple(node for node in self.running if node != self.node)
-        return others if self.action == "stop" else (*others, self.node)
-
-    def as_data(self) -> Data:
-        return {k: list(v) if isinstance(v, tuple) else v for k, v in vars(self).items()}
-
-    @classmethod
-    def from_data(cls: type[AnyStep], data: Mapping[str, Any]) -> AnyStep:
-        """Read a step from a result or an option, which may have fewer or more keys."""
-        known: Data = {"node": "", "action": ""}
-        known.update({f.name: data[f.name] for f in fields(cls) if f.name in data})
-        known.update({k: tuple(v) for k, v in known.items() if isinstance(v, list)})
-        return cls(**known)
+# Phases of an interrupted full restart in which the saved state may be the only one.
+# ``stopped`` was noted by the first release, after ``stopping``.
+UNFINISHED = ("stopping", "stopped", "formed")
 
 
 @dataclass(frozen=True)
 class Want:
-    """What the operator asked for, and what the hosts show. All nodes are ids.
+    """What the operator asks for. Members have their names, as in n3."""
 
-    The first fields are options of _aether_plan_info. Its documentation has the changes.
-    ``only``: members that ``restart`` restarts; empty for all.
-    ``outdated``: their release is not the one of the inventory.
-    ``restarted_within``: members that started less than so many seconds ago do not restart again.
-    ``unmaintained``: these do all the same, because their hosts still need their maintenance.
-    ``unreachable``: their hosts cannot be reached. ``limited``: those that --limit leaves out.
-    ``gone``: these never come back.
-    ``hung``: these stop before the first step, and so count as down.
-    ``once_drained``: those of ``remove`` that were drained since their start.
-    ``drains``: whether members are drained before they stop.
-    ``must_drain``: whether a drain without room fails the change.
-    ``disabled``: their service is stopped and disabled.
-    ``misled``: their peer lists have a former address of another member. They lose that member
-    every 19 s, because their gossip goes to the former address (docs/product.md 2).
-    ``moved``: in a replacement, the members of which they have a former address.
-    ``graceful_or_hooked``: their steps include a load balancer or hooks.
-    ``last_ids``: the id that each host has started with last, where hosts note it. ``listed_ids``:
-    all in the peer lists of the hosts. ``crosses``: the nodes start with another generation of
-    Aether than the members run.
-    ``without_adapter``: they run 1.0.0-rc4 as release 0.15.0 of the collection has installed it.
-    ``admitted``: the adapter of each running member admits them.
-    ``damaged``: their restart cures a copy of a partition.
-    ``maintenance``: for rolling_reboot, member -> what happens on its host; empty if nothing does.
-    """
-
-    change: str
+    change: str  # the documentation of _aether_plan_info lists them
     remove: Sequence[str] = ()
     replace: str = ""
-    keep_lists: bool = False
-    to_fence: bool = False
-    phase: str = ""
+    to_fence: bool = False  # the playbook stops the member to replace before the first step
+    gone: Sequence[str] = ()  # declared dead
+    only: Sequence[str] = ()  # the members that ``restart`` restarts; empty for all
+    differing: Sequence[str] = ()  # they restart for their settings
+    phase: str = ""  # of the interrupted full restart that this one resumes
     recover: bool = False
-    allow_even: bool = False
-    allow_small: bool = False
-    allow_large: bool = False
-    new_node_first: bool = False
     trial_seconds: float = 0.0
-    differing: Sequence[str] = ()
-    only: Sequence[str] = ()
-    outdated: Sequence[str] = ()
-    restarted_within: float = 0
-    unmaintained: Sequence[str] = ()
-    unreachable: Sequence[str] = ()
-    limited: Sequence[str] = ()
-    gone: Sequence[str] = ()
-    hung: Sequence[str] = ()
-    once_drained: Sequence[str] = ()
-    drains: bool = False
-    must_drain: bool = False
-    disabled: Sequence[str] = ()
-    misled: Sequence[str] = ()
-    moved: Sequence[str] = ()
-    graceful_or_hooked: Sequence[str] = ()
-    last_ids: Sequence[str] = ()
-    listed_ids: Sequence[str] = ()
-    without_adapter: Sequence[str] = ()
-    admitted: Sequence[str] = ()
-    damaged: Sequence[str] = ()
-    crosses: bool = False
-    maintenance: Mapping[str, str] = field(default_factory=dict, hash=False)
+    last_ids: Sequence[str] = ()  # TEMPORARY
+
+
+@dataclass(frozen=True)
+class Observed:
+    """What the planner has to know of the members, besides their answers."""
+
+    unreachable: Sequence[str] = ()  # their hosts
+    limited: Sequence[str] = ()  # those of them that --limit leaves out
+    outdated: Sequence[str] = ()  # their build is not the one of the inventory
+    disabled: Sequence[str] = ()  # their service is stopped and disabled
+    hung: Sequence[str] = ()  # they stop before the first step, and so count as down
+    damaged: Sequence[str] = ()  # their restart cures a copy of a partition
+    restarted: Sequence[str] = ()  # by an earlier run of this restart
+    without_adapter: Sequence[str] = ()  # they run as release 0.15.0 has installed them
+    admitted: Sequence[str] = ()  # by the adapter of each running member
+    last_ids: Sequence[str] = ()  # the node id that each host has started last
+    listed_ids: Sequence[str] = ()  # all in the peer lists on the hosts
+
+
+@dataclass(frozen=True)
+class Start:
+    """How the node of a step is to start."""
+
+    node_id: str = ""  # the fresh id of a founder; a joiner gets its id from its launcher
+    earlier: tuple[str, ...] = ()  # the founders that start before this one
+    entries: tuple[str, ...] = ()  # the peer list, as ID:ADDRESS:PORT
+    release: str = ""  # its build
+    release_from: str = ""  # a host that has this build, if its own lacks it
+    has_new_files: bool = False  # the restart changes its configuration
+    trial: float = 0.0  # for so many seconds the member must be as good as the others
+    untried: str = ""  # a member that an earlier run has upgraded; it has the trial instead
+
+
+@dataclass(frozen=True)
+class Before:
+    """What runs when a step begins, as far as the plan can tell."""
+
+    former: str = ""  # the build of its node
+    running: tuple[str, ...] = ()  # the members that answer
+    ran: tuple[str, ...] = ()  # the slices that ran before the first step
+
+
+# TEMPORARY: the flat form of a step, until nothing uses it.
+PREPARE, FINISH, EARLY_PLAY = "prepare", "finish", 0
+_GONE = dict(
+    drain=False,
+    numbers={},
+    has_short_list=False,
+    precedes_stop=False,
+    most_instances=0,
+    raised_counts={},
+    skips_drain=False,
+    is_urgent=False,
+    precedes_urgent=False,
+    disk_lists={},
+    endpoints=(),
+)
+
+
+class _Flat(type):
+    def __call__(cls, *args, **given):
+        from dataclasses import replace
+
+        for name, kind in (("start", Start), ("before", Before)):
+            flat = {f.name: given.pop(f.name) for f in fields(kind) if f.name in given}
+            if flat:
+                given[name] = replace(given.get(name, kind()), **flat)
+        return super().__call__(*args, **{k: v for k, v in given.items() if k not in _GONE})
+
+
+@dataclass(frozen=True)
+class Step(metaclass=_Flat):
+    """One change of one node.
+
+    ``action``: ``form`` starts a founder of a new cluster. ``join`` starts a node beside running
+    members. ``restart`` ends a member and starts it again. ``stop`` ends it for good.
+    """
+
+    node: str
+    action: str
+    peers: tuple[str, ...] = ()  # the members once the step is done
+    reason: str = ""
+    seats: int = 0  # how many the cluster is to have then; 0 keeps the number
+    awaits_partner: bool = False  # a joiner that gets its seat only together with a later one
+    only_resizes: bool = False  # the member runs, and stays as it is
+    all_stopped: bool = False  # every node has stopped before the first step
+    new: bool = False  # the node was no member before
+    # operations/members/plan/steps.py adds the rest.
+    number: int = 1
+    count: int = 0  # of the plan's steps; 0 without a plan
+    play: int = 1  # a host has at most one step in each play
+    host: str = ""  # its name in the inventory
+    start: Start = Start()
+    before: Before = Before()
+
+    def __getattr__(self, name):  # TEMPORARY
+        for part in (
+            _GONE,
+            vars(vars(self).get("start", Start())),
+            vars(vars(self).get("before", Before())),
+        ):
+            if name in part:
+                return part[name]
+        raise AttributeError(name)
+
+    @property
+    def running_after(self) -> tuple[str, ...]:
+        others = tuple(node for node in self.before.running if node != self.node)
+        return others if self.action == "stop" else (*others, self.node)
+
+    def as_data(self) -> Data:
+        """Return the step as tasks read it: with the fields of its two parts beside its own."""
+        flat = {**vars(self), **vars(self.start), **vars(self.before)}
+        flat.update(_GONE)  # TEMPORARY
+        del flat["start"], flat["before"]
+        return {k: list(v) if isinstance(v, tuple) else v for k, v in flat.items()}
+
+    @classmethod
+    def from_data(cls: type[AnyStep], data: Mapping[str, Any]) -> AnyStep:
+        """Read a step from a result or an option, which may have fewer or more keys."""
+        known = {"node": "", "action": "", **_values_for(cls, data)}
+        known["start"] = Start(**_values_for(Start, data))
+        known["before"] = Before(**_values_for(Before, data))
+        return cls(**known)
+
+
+def _values_for(kind: type, data: Mapping[str, Any]) -> Data:
+    """Pick the values for the fields of a dataclass. Lists become tuples."""
+    known = {f.name: data[f.name] for f in fields(kind) if f.name in data}
+    return {k: tuple(v) if isinstance(v, list) else v for k, v in known.items()}
 
 
 @dataclass(frozen=True)
 class Plan:
-    """A plan with refusals has no steps.
-
-    ``story``: what to tell people instead of the steps, one by one.
-    ``save``: save the state before the first step. ``restore``: an interrupted full restart has
-    saved it, and it must be restored after the last one. ``anew``: all nodes stop before the first
-    step, and the state is put back after the last one.
-    ``fallback``: the steps to make instead, if a node with a short peer list does not get in sync.
-    """
+    """The steps of a change. A plan with refusals has none."""
 
     change: str
     steps: tuple[Step, ...] = ()
-    fallback: tuple[Step, ...] = ()
     refusals: tuple[Finding, ...] = ()
     notes: tuple[str, ...] = ()
-    story: tuple[str, ...] = ()
-    save: bool = False
-    restore: bool = False
-    anew: bool = False
+    story: tuple[str, ...] = ()  # what to tell people instead of the steps, one by one
+    anew: bool = False  # all nodes stop before the first step; the state returns after the last
+    save: bool = False  # the state is saved before the first step
+    restore: bool = False  # an interrupted run has saved it, and it has to be restored
 
     @property
     def done(self) -> bool:
         return not (self.steps or self.refusals or self.restore)
 
     def summary(self) -> list[str]:
-        """Lines for people."""
+        """Return lines for people."""
         if self.refusals:
             return [refusal.sentence for refusal in self.refusals]
-        steps = ["%d. %s" % (number, step.reason) for number, step in enumerate(self.steps, 1)]
+        steps = [f"{number}. {step.reason}" for number, step in enumerate(self.steps, 1)]
         return [*(self.story or steps or ["Nothing needs to change."]), *self.notes]
-
-
-def start_in_turn(
-    nodes: Sequence[str], peers: tuple[str, ...], running: Sequence[str], reason: str
-) -> list[Step]:
-    return [
-        Step(i, "form", peers, reason % i, earlier=(*running, *nodes[:n]))
-        for n, i in enumerate(nodes)
-    ]

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans every change of members on 1.0.0-rc4: while the cluster runs, or by forming it anew.
+"""Plans every change of members: while the cluster runs, or by forming it anew.
 
 A pure function of one look. Every run plans again, so an interrupted change goes on.
 The playbook site never stops a cluster that has its majority, so it can run every minute.
@@ -14,26 +14,24 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ...basics.findings import Finding
-from ...host.config.rc4_node import Node
 from ..look import Look
 from ..model import LOCKED
-from .full_restart import AVOID_DOWNTIME, UNFINISHED
 from .ids import fresh_number, id_of, name_in
-from .launch_rules import FOUNDERS
+from .launch_rules import FOUNDERS, SIZES
 from .live_change import LiveChange, growth_steps
 from .lost_hosts import way_without
-from .plan import Plan, Step, Want
+from .plan import UNFINISHED, Observed, Plan, Start, Step, Want
 from .refusals import (
     FOREIGN,
     Refused,
     error_at_the_end,
     refuse,
+    still_running,
     with_removed,
     wrong_hosts,
     wrong_names,
     wrong_nodes,
 )
-from .seats import Seats
 from .situation import Situation
 from .step_refusals import refusal
 from .stuck_nodes import are_founders_stuck, stuck_members
@@ -43,16 +41,19 @@ NO_HOST = (
     " again."
 )
 DOWNTIME = "There is a downtime: every node stops, and with them every slice."
+AVOID_DOWNTIME = (
+    "To avoid the downtime, use the playbook switchover, which moves to a second cluster."
+)
 HALTED = "The cluster is down: it has halted, or its hosts have lost their power."
 NOT_FORMED = "The cluster is down: its nodes run, but have not formed it. So they start again."
 # Verbs that also form a cluster of which no node runs.
 FORMING = ("start", "upgrade", "add", "remove", "full_restart")
 
 
-def plan_members(look: Look, want: Want) -> Plan:
-    """The steps from the processes that run now to what the operator asked for."""
+def plan_members(look: Look, want: Want, observed: Observed | None = None) -> Plan:
+    """Return the steps from the processes that run now to what the operator asked for."""
     try:
-        return Planner(look, want).plan()
+        return Planner(Situation(look, want, observed or Observed(last_ids=want.last_ids))).plan()
     except Refused as refused:
         return Plan(want.change, refusals=refused.args)
 
@@ -66,9 +67,8 @@ def forming_steps(names: Sequence[str], number: int) -> list[Step]:
             "form",
             founders,
             f"{name} starts as {id_of(name, number)}: the cluster forms.",
-            earlier=founders[:place],
-            node_id=id_of(name, number),
             seats=FOUNDERS,
+            start=Start(id_of(name, number), earlier=founders[:place]),
         )
         for place, name in enumerate(founders)
     ]
@@ -79,23 +79,27 @@ def forming_steps(names: Sequence[str], number: int) -> list[Step]:
 class Planner:
     """Its methods raise Refused. ``number``: that in the ids of founders."""
 
-    def __init__(self, look: Look, want: Want):
-        self.look, self.want = look, want
-        self.cluster, self.seats = Situation(look, want), Seats(look)
-        self.staying, self.is_unfinished = self.cluster.staying, want.phase in UNFINISHED
-        self.has_majority = look.holds("majority") and bool(want.crosses or self.seats.voters)
-        used = [*want.last_ids, *want.listed_ids, *self.seats.ids_in_views()]
-        self.number = fresh_number(used, look.ids)
+    def __init__(self, cluster: Situation):
+        self.cluster = cluster
+        self.look = cluster.look
+        self.want = cluster.want
+        self.observed = cluster.observed
+        self.seats = cluster.seats
+        self.staying = cluster.staying
+        self.is_unfinished = self.want.phase in UNFINISHED
+        self.has_majority = self.look.holds("majority") and bool(self.seats.voters)
+        used = [*self.observed.last_ids, *self.observed.listed_ids, *self.seats.ids_in_views()]
+        self.number = fresh_number(used, self.look.ids)
 
     def plan(self) -> Plan:
         want = self.want
-        self.refuse_options()
+        refuse(wrong_names(self.cluster))
         if self.has_majority and not self.changes_all():
             self.refuse_wrong_nodes()
             return self.while_running()
         if self.look.absent_running:  # their majority is only unconfirmed
             self.refuse_wrong_nodes()
-        if not (self.has_majority or want.recover or self.is_unfinished or want.crosses):
+        if not (self.has_majority or want.recover or self.is_unfinished):
             self.refuse_while_halting()
         if want.change not in FORMING:
             why = self.look.why_not("majority") if self.look.answering else ""
@@ -109,20 +113,10 @@ class Planner:
         if want.change in ("add", "remove"):  # release 0.15.0 made them by a full restart
             return self.is_unfinished
         if want.change == "upgrade":
-            return bool(want.outdated) or want.crosses or self.is_unfinished
+            return bool(self.observed.outdated) or self.is_unfinished
         return want.change == "full_restart"
 
     # --- what is in the way
-
-    def refuse_options(self) -> None:
-        found = wrong_names(self.cluster)
-        if self.want.keep_lists or self.look.retired:
-            instead = "A cluster forms only when all its members run. Leave that out."
-            found.append(refusal("no_meaning", "aether_keep_lists, or a retired node,", instead))
-        if self.want.change == "adopt":
-            instead = "Stop the nodes that were installed by hand, and run site to form a cluster."
-            found.append(refusal("no_meaning", "adopt", instead))
-        refuse(found)
 
     def refuse_wrong_nodes(self) -> None:
         want, cluster = self.want, self.cluster
@@ -144,7 +138,7 @@ class Planner:
     def anew(self) -> Plan:
         want, names = self.want, self.staying
         self.refuse_lost_hosts()
-        if len(names) not in Node.SIZES:
+        if len(names) not in SIZES:
             refuse([self.wrong_count()])
         is_whole = set(self.seats.seated) == set(names) and not self.seats.vacant
         is_done = want.phase == "formed" or bool(want.remove and not self.is_unfinished)
@@ -162,11 +156,10 @@ class Planner:
             wrong_hosts(self.cluster, [*steps, *stops]),
             has_majority=want.recover and self.has_majority and not self.is_unfinished,
         )
-        is_new = not (self.look.answering or want.last_ids or self.is_unfinished)
+        is_new = not (self.look.answering or self.observed.last_ids or self.is_unfinished)
         if is_new and want.change != "full_restart":
             return Plan(want.change, tuple(steps))
-        runs = self.has_majority or want.crosses
-        save = runs and not self.is_unfinished
+        save = self.has_majority and not self.is_unfinished
         return Plan(
             want.change,
             tuple(steps),
@@ -179,8 +172,9 @@ class Planner:
     def refuse_lost_hosts(self) -> None:
         """Refuse a forming that needs a member's silent host, with the command that omits it."""
         want = self.want
-        members = {self.seats.name(node_id) for node_id in want.listed_ids}
-        silent = members.intersection(want.unreachable).difference(want.limited, self.cluster.lists)
+        members = {self.seats.name(node_id) for node_id in self.observed.listed_ids}
+        unreachable = members.intersection(self.observed.unreachable)
+        silent = unreachable.difference(self.observed.limited, self.cluster.lists)
         lost = [name for name in self.staying if name in silent]
         if not lost:
             return
@@ -195,7 +189,7 @@ class Planner:
         """Name the hosts, and the members that only the peer lists on them still have."""
         names = with_removed(self.staying, self.want)
         wrong = refusal("member_count", len(self.staying), names)
-        listed = {self.seats.name(node_id) for node_id in self.want.listed_ids}
+        listed = {self.seats.name(node_id) for node_id in self.observed.listed_ids}
         if lacking := ", ".join(sorted(set(map(name_in, listed.difference(self.look.ids))))):
             return replace(wrong, problem=f"{wrong.problem} The inventory lacks {lacking}.")
         return wrong
@@ -225,29 +219,31 @@ class Planner:
         seatless = [n for n in self.staying if n not in seats.seated or self.is_to_fence(n)]
         joiners = [name for name in seatless if name not in cluster.left_out]
         self.refuse_other_size(seatless)
-        stopping = {*want.hung, *stuck_members(self.look)}
+        stopping = {*self.observed.hung, *stuck_members(self.look)}
         ended = [name for name in joiners if not (self.is_to_fence(name) or name in stopping)]
-        refuse([finding for name in ended for finding in seats.still_running(name)])
+        refuse([finding for name in ended for finding in still_running(seats, name)])
         # Members first: the dead seats are theirs.
         voting = {seats.name(voter) for voter in seats.voters}
         joiners.sort(key=lambda name: name not in voting)
         chosen = (want.only or self.staying) if want.change == "restart" else ()
-        restarts = [name for name in chosen if name not in (*seatless, *cluster.restarted)]
+        restarts = [name for name in chosen if name not in (*seatless, *self.observed.restarted)]
         if want.change in ("start", "restart"):
-            restarts += [name for name in want.damaged if name not in (*restarts, *seatless)]
-        steps = LiveChange(seats, want, joiners, restarts).steps()
+            restarts += [
+                name for name in self.observed.damaged if name not in (*restarts, *seatless)
+            ]
+        steps = LiveChange(cluster, joiners, restarts).steps()
         joins = [step for step in steps if step.action == "join" and not step.only_resizes]
         if want.remove and joins and joins[-1].awaits_partner:  # open seats allow no stop
             refuse(grow=[name for name in joiners if name not in voting])
-        if steps and want.without_adapter:
-            refuse([refusal("no_adapter", ", ".join(want.without_adapter))])
+        if steps and self.observed.without_adapter:
+            refuse([refusal("no_adapter", ", ".join(self.observed.without_adapter))])
         # Any member may lead when a node with a new name or address joins, so each must list it.
-        is_new = want.change == "replace" or not set(joiners) <= {*voting, *want.admitted}
+        is_new = want.change == "replace" or not set(joiners) <= {*voting, *self.observed.admitted}
         admitting = [Step(name, "admit") for name in seats.seated if is_new and steps]
         refuse(wrong_hosts(cluster, [*steps, *admitting]))
         notes = []
-        if cluster.restarted:
-            notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
+        if self.observed.restarted:
+            notes.append("Restarted already: %s." % ", ".join(self.observed.restarted))
         if cluster.left_out:
             notes.append("Unreachable, and not started: %s." % ", ".join(cluster.left_out))
         notes += error_at_the_end(cluster)
@@ -266,12 +262,12 @@ class Planner:
             new = [name for name in seatless if name not in names]
             if want.change not in ("add", "start", "restart") or self.cluster.left_out:
                 refuse(grow=new)
-            if want.change != "add" and not set(new) <= set(want.admitted):
+            if want.change != "add" and not set(new) <= set(self.observed.admitted):
                 refuse(grow=new)
         elif want.change != "remove":
             lacking = ", ".join(sorted({*map(name_in, seats.voters)}.difference(self.staying)))
             refuse([Finding("cannot_replace", NO_HOST % (size, len(seats.voters), lacking))])
-        if size not in Node.SIZES:
+        if size not in SIZES:
             refuse([self.wrong_count()])
-        if size < seats.leaders.floor and not want.without_adapter:
+        if size < seats.leaders.floor and not self.observed.without_adapter:
             refuse([refusal("below_floor", seats.leaders.floor)])

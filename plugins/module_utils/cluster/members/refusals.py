@@ -7,15 +7,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 
 from ...basics.findings import Finding
 from ..look import Look
-from ..quorum import majority
 from .plan import Step, Want
+from .seats import Seats
 from .situation import Situation
+from .step_refusals import refusal
 
-SMALLEST, MOST = 3, 15
+SMALLEST, MOST = 3, 15  # TEMPORARY
 FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
 # Ends a refusal whose remedy depends on the state of the members. A plan puts that remedy in its
 # place (operations/members/plan/refusal_advice.py).
@@ -49,35 +49,10 @@ REFUSALS = {
         "%s is connected to the members and not in aether_nodes. Add it, or stop its service. A"
         " node that has just stopped disappears within half a minute."
     ),
-    "outdated_node": (
-        "%s: the node runs with an old peer list, and the cluster has continued without it. What"
-        " was written only to that node is lost when it stops. Stop it, and then add it with"
-        " add_node or take it out of the inventory. With the default names, run on its host:"
-    ),
     "still_alive": (
         f"{STILL_CONNECTED} Do not stop it, because the majority may need it. Check its address in"
         " the inventory, and that ssh reaches its host. Leave out aether_remove_dead and"
         " aether_confirm_dead, and run the playbook again."
-    ),
-    # The size of the peer lists
-    "too_many": (
-        "More than 15 members were never tried: each write waits for more than half of them."
-        " Use bigger nodes, or set aether_allow_large=true."
-    ),
-    "even": (
-        "The cluster would have an even number of members (%s), which survives no more failures"
-        " than one member less: 4 can lose one, as 3 can. To accept that, set"
-        " aether_allow_even=true."
-    ),
-    "small": (
-        "The cluster would have fewer than 3 members (%s), and so would survive no failure. To"
-        " accept that, set aether_allow_small=true."
-    ),
-    "cannot_form": "Too few nodes of the peer lists would run to form a cluster.",
-    "no_margin_kept": (
-        "Too few nodes of the peer lists would run: the cluster could lose none of them. Remove"
-        " fewer members. Or let the peer lists shrink, too: leave out aether_keep_lists, and take"
-        " the hosts of aether_retired out of the inventory."
     ),
     # Hosts
     "dead": (
@@ -119,35 +94,10 @@ REFUSALS = {
         "The cluster has no healthy majority. %s If a member was lost just now, a new leader"
         " needs half a minute."
     ),
-    "only_copy": (
-        "Some of the cluster's state is only on %s, and a restart could lose it for good. Save it"
-        " with save_state -e aether_state_source=ID, and restore it with restore_state."
-        " If the cluster has lost its majority, run recover."
-    ),
-    "no_order": (
-        "No order of restarts is safe for this change. full_restart can make it, but stops"
-        " every slice."
-    ),
     "no_margin": "The majority needs every member in sync, so none can restart.",
-    "out_of_sync": (
-        "%s is out of sync, and a node that starts could take its state. Run the playbook again."
-    ),
-    "cut_off": (
-        "%s is to leave, and has lost its connection to another member. Run the playbook again: it"
-        " then stops or restarts that member first."
-    ),
     "vanished": (
         "%s ran before this change, and does not run any more. The playbook status names the cause."
         " Keepers restore an application that the cluster has removed; without them, run deploy."
-    ),
-    "writes_hang": (
-        "The cluster decides no write. Start the members that are down. If all run, restart the"
-        " service of the one that has run longest: %s. Then run the playbook again."
-    ),
-    "leader_list": "The leader's peer list does not name the new node. Run the playbook again.",
-    "split": (
-        "If the network split after this step, both sides could accept writes. Run the playbook"
-        " again, which plans a new order."
     ),
     "starting": (
         "%s is not ready. A write during the start of a node leaves it out of sync. Wait until"
@@ -156,15 +106,10 @@ REFUSALS = {
 }
 # Their remedy depends on the members. refusal_advice.py puts it in the place of ASK_STATUS.
 ASKING_STATUS = {"not_fenced", "grow", "not_in_inventory", "no_majority", "no_margin"}
-COMMANDS = {"outdated_node": ("systemctl disable --now aether-keeper aether",)}
 OUTDATED = (
     "The inventory lacks %s, and may be outdated: the members' peer lists name each, and are"
     " connected to it. Use the current inventory, or add each host to aether_nodes, also if you"
     " want to remove it. A host that was lost just now shows as dead within two minutes."
-)
-KEPT_IN_LISTS = (
-    "aether_keep_lists needs the address of %s, which the inventory lacks. Put each host back into"
-    " aether_nodes, or leave that option out."
 )
 LEFT_OUT_OF_RESTART = (
     "The inventory lacks %s, which the members' peer lists name and no member is connected to. If a"
@@ -184,7 +129,6 @@ NO_NEW_HOST = (
     "%s runs on the host that the inventory names for it. To replace that host, first give %s a new"
     " host: put its address into the inventory, and run the playbook again."
 )
-ALONE = "The cluster would have one member (%s), and a single node never becomes active."
 NAMES = {
     "remove": "members to remove: -e aether_remove=ID",
     "replace": "member to replace: -e aether_replace=ID",
@@ -192,9 +136,6 @@ NAMES = {
 # What overrides a refusal.
 OPTIONS = {
     "not_fenced": "aether_confirm_dead",
-    "too_many": "aether_allow_large",
-    "even": "aether_allow_even",
-    "small": "aether_allow_small",
     "dead": "aether_remove_dead",
     "starting": "allow_starting: true",
 }
@@ -217,8 +158,7 @@ def found(**cases: Collection[str] | bool) -> list[Finding]:
             names = nodes if isinstance(nodes, (str, bool)) else ", ".join(nodes)
             sentence = REFUSALS[code].replace("%s", str(names))
             remedy = ASK_STATUS if code in ASKING_STATUS else ""
-            option, commands = OPTIONS.get(code), COMMANDS.get(code, ())
-            refusals.append(Finding(code, sentence, option, remedy=remedy, commands=commands))
+            refusals.append(Finding(code, sentence, OPTIONS.get(code), remedy=remedy))
     return refusals
 
 
@@ -231,7 +171,7 @@ def refuse(refusals: Sequence[Finding] = (), **cases: Collection[str] | bool) ->
 
 def causes_first(refusals: Sequence[Finding]) -> list[Finding]:
     """Begin with an inventory that lacks members, which explains many other refusals."""
-    return sorted(dict.fromkeys(refusals), key=lambda refusal: refusal.code != "not_in_inventory")
+    return sorted(dict.fromkeys(refusals), key=lambda finding: finding.code != "not_in_inventory")
 
 
 def not_in_inventory(look: Look, nodes: Collection[str]) -> list[Finding]:
@@ -244,9 +184,7 @@ def not_in_inventory(look: Look, nodes: Collection[str]) -> list[Finding]:
 def _unknown_names(cluster: Situation) -> list[str]:
     """Find the ids in the command that name no member."""
     want = cluster.want
-    known = {*cluster.look.ids, *cluster.not_in_inventory, *want.listed_ids} - {
-        *cluster.look.retired
-    }
+    known = {*cluster.look.ids, *cluster.not_in_inventory, *cluster.observed.listed_ids}
     if want.phase:  # the interrupted full restart may have written the new peer lists
         known.update(want.gone)
     # A member that was declared dead may have left the peer lists in an interrupted replacement.
@@ -284,8 +222,6 @@ def wrong_nodes(
     """
     want = cluster.want
     dead = cluster.not_in_inventory.intersection(want.remove, want.gone)
-    if dead and want.keep_lists:
-        return [Finding("not_in_inventory", KEPT_IN_LISTS % ", ".join(sorted(dead)))]
     gone = {*gone, *dead}
     unknown = cluster.not_in_inventory.difference(gone)
     strangers = cluster.connected.difference(cluster.look.ids, unknown, gone)
@@ -313,10 +249,18 @@ def _of_alive(cluster: Situation, nodes: Collection[str]) -> list[Finding]:
     names = ", ".join(sorted(nodes))
     if nodes and cluster.want.change == "full_restart":
         return [Finding("still_alive", OUTLIVES_RESTART % names)]
-    if lacking := sorted(set(nodes).difference(cluster.look.listed)):
+    if lacking := sorted(set(nodes).difference(cluster.look.ids)):
         sentence = f"{STILL_CONNECTED % names} {PUT_BACK % ', '.join(lacking)}"
         return [Finding("still_alive", sentence)]
     return found(still_alive=names)
+
+
+def still_running(seats: Seats, name: str) -> list[Finding]:
+    """Refuse a start beside a voter that may be healthy again in a moment, or is still heard."""
+    if seats.ids.get(name) in seats.voters:
+        return [refusal("in_between", name, seats.look.members[name].trouble or "it ends")]
+    heard = {seats.name(voter) for voter in seats.voters if voter not in seats.dead}
+    return found(still_alive=[name] if name in heard else ())
 
 
 def _one_for_the_key(findings: Sequence[Finding]) -> list[Finding]:
@@ -327,80 +271,31 @@ def _one_for_the_key(findings: Sequence[Finding]) -> list[Finding]:
     return [Finding("unauthorized", text % (nodes, ROTATION)), *others] if nodes else others
 
 
-def wrong_size(cluster: Situation) -> list[Finding]:
-    """Refusals because of the size of the peer lists. Retired members count, but never run."""
-    return [*impossible_size(cluster), *unwise_size(cluster)]
-
-
-def impossible_size(cluster: Situation) -> list[Finding]:
-    """Refusals of a size for which no order of steps is looked for."""
-    want, size, left = cluster.want, len(cluster.peers), len(cluster.staying)
-    is_new, margin = want.change == "full_restart", left - majority(size)
-    lacks_hosts = set(cluster.look.absent_running).difference(want.gone)  # another refusal
-    if left == 1 and (want.remove or is_new) and not lacks_hosts:
-        alone = ALONE % with_removed(cluster.staying, want)
-        return [Finding("small", alone, remedy=_way_to_a_good_size(cluster))]
-    return found(
-        too_many=size > MOST and not want.allow_large,
-        cannot_form=is_new and margin < 0,
-        no_margin_kept=not is_new and left < size and margin <= 0,
-    )
-
-
-def unwise_size(cluster: Situation) -> list[Finding]:
-    """Refusals of a size that an option allows. The last one says how to do without it."""
-    want, size, left = cluster.want, len(cluster.peers), len(cluster.staying)
-    is_even = size % 2 == 0 and not (want.allow_even or want.keep_lists)
-    may_shrink = bool(want.remove) or want.change == "full_restart"
-    is_small = 1 < left < SMALLEST and may_shrink and not want.allow_small
-    refusals = found(
-        even=with_removed(cluster.peers, want) if is_even else "",
-        small=with_removed(cluster.staying, want) if is_small else "",
-    )
-    if refusals:
-        refusals[-1] = replace(refusals[-1], remedy=_way_to_a_good_size(cluster))
-    return refusals
-
-
 def with_removed(members: Sequence[str], want: Want) -> str:
     """Name the members that a change would leave, and those that it removes."""
     without = f", without {', '.join(want.remove)}" if want.remove else ""
     return ", ".join(members) + without
 
 
-def _way_to_a_good_size(cluster: Situation) -> str:
-    want, look = cluster.want, cluster.look
-    members = look.in_peer_lists.difference(look.retired)
-    lacks_members = not members <= cluster.lists.keys()
-    if want.remove and len(cluster.staying) > SMALLEST:
-        return "Remove one member more, or one less."
-    if lacks_members and want.change != "full_restart":
-        return ASK_STATUS
-    if want.remove and want.change != "full_restart":
-        return "Keep at least three members. The playbook replace_node gives one another host."
-    if len(cluster.staying) == 1:
-        return "Add two more hosts to aether_nodes."
-    return "Add one more host to aether_nodes."
-
-
 def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
     """Refusals because of steps on hosts that are unreachable, or not in the play."""
-    want, changed = cluster.want, {step.node for step in steps}
-    lost = [i for i in want.unreachable if i in changed and i not in want.limited]
+    observed = cluster.observed
+    changed = {step.node for step in steps}
+    lost = [i for i in observed.unreachable if i in changed and i not in observed.limited]
     members = cluster.look.in_peer_lists
-    dead = [i for i in lost if i in want.remove and i not in cluster.lists]
+    dead = [i for i in lost if i in cluster.want.remove and i not in cluster.lists]
     down = [i for i in lost if i in members and i not in (*dead, *cluster.lists)]
     host_down = Finding("unreachable", f"{', '.join(down)} is unreachable.", remedy=ASK_STATUS)
     return [
         *found(dead=dead, unreachable=[i for i in lost if i not in (*dead, *down)]),
         *([host_down] if down else []),
-        *found(left_out=[i for i in want.limited if i in changed]),
+        *found(left_out=[i for i in observed.limited if i in changed]),
     ]
 
 
 def error_at_the_end(cluster: Situation) -> list[str]:
     """Warn that the run fails at its last check, because a member stays down."""
-    stays_down = set(cluster.left_out).difference(cluster.want.limited)
+    stays_down = set(cluster.left_out).difference(cluster.observed.limited)
     warning = f"So the playbook ends with an error, after its other work. {ASK_STATUS}"
     return [warning] if stays_down else []
 

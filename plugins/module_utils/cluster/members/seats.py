@@ -8,12 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...basics.findings import Finding
 from ..look import Look
 from ..model import DRAINING, Processes
 from .ids import name_of
-from .refusals import found
-from .step_refusals import refusal
 
 
 class Seats:
@@ -40,13 +37,6 @@ class Seats:
 
     def name(self, node_id: str) -> str:
         return name_of(node_id, self.look.ids)
-
-    def still_running(self, name: str) -> list[Finding]:
-        """A voter that runs may be healthy again in a moment, and one that is heard is not dead."""
-        if self.ids.get(name) in self.voters:
-            return [refusal("in_between", name, self.look.members[name].trouble or "it ends")]
-        heard = {self.name(voter) for voter in self.voters if voter not in self.dead}
-        return found(still_alive=[name] if name in heard else ())
 
     def ids_in_views(self) -> Iterator[str]:
         for known in filter(None, (view.processes for view in self.look.answering)):

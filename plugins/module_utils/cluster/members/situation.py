@@ -6,38 +6,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from ..look import Look
-from .plan import Want
-
-Lists = Mapping[str, frozenset[str]]
+from .plan import Observed, Want
+from .seats import Seats
 
 
 class Situation:
-    """``lists``: the peer list of each member that answers; ``running``: only of those in sync.
+    """``lists``: the peer list of each member that answers.
 
     ``connected``: all nodes that any member is connected to. ``not_in_inventory``: all nodes that
-    only peer lists have. ``peers``: the wanted peer list. ``left_out``: members on unreachable
-    hosts; only ``start`` continues without them. ``restarted``: by an earlier run of this restart.
+    only peer lists have. ``staying``: the members after the change. ``left_out``: members on
+    unreachable hosts; only ``start`` continues without them.
     """
 
-    def __init__(self, look: Look, want: Want):
-        self.look, self.want = look, want
-        self.lists: Lists = look.peer_lists
-        self.connected = frozenset[str]().union(*(v.peers for v in look.answering))
-        self.not_in_inventory = look.in_peer_lists - look.listed
-        self.running = {i: p for i, p in self.lists.items() if i not in look.out_of_sync}
-        self.staying = tuple(i for i in look.ids if i not in want.remove)
-        self.peers = (look.ids if want.keep_lists else self.staying) + look.retired
-        ages = {view.id: view.uptime for view in look.answering if view.uptime is not None}
-        started = [i for i in ages if ages[i] < want.restarted_within]
-        self.restarted = [i for i in started if i not in want.unmaintained]
-        down = [i for i in want.unreachable if i not in self.lists]
+    def __init__(self, look: Look, want: Want, observed: Observed):
+        self.look = look
+        self.want = want
+        self.observed = observed
+        self.seats = Seats(look)
+        self.lists = look.peer_lists
+        self.connected = frozenset[str]().union(*(view.peers for view in look.answering))
+        self.not_in_inventory = look.in_peer_lists.difference(look.ids)
+        self.staying = tuple(name for name in look.ids if name not in want.remove)
+        down = [name for name in observed.unreachable if name not in self.lists]
         self.left_out = down if want.change == "start" and self.lists else []
-
-
-def shown_only_by(look: Look, node: str) -> list[str]:
-    """Blueprints, thresholds and other state that no other node shows."""
-    shown = {v.id: {what for what, _value in v.evidence} for v in look.answering}
-    return sorted(shown.pop(node) - set().union(*shown.values()))

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Why members of 1.0.0-rc4 are not changed, and which playbook helps."""
+"""Why the seats do not allow a change or a step, and which playbook helps."""
 
 from __future__ import annotations
 
@@ -29,7 +29,6 @@ REFUSALS = {
         " Run site, which finishes that growth."
     ),
     "outdated_plan": "The plan is out of date: %s. Run the playbook again.",
-    "no_meaning": "%s has no meaning on Aether 1.0.0-rc4. %s",
 }
 
 

@@ -70,7 +70,7 @@ def _access(params: Options, connect: type[Session]) -> list[Finding]:
     running = {entry["wants"]["id"]: entry["wants"]["endpoint"] for entry in hosts}
     if params["key_role"] == KEY_ROLES[0] or not running:
         return []
-    members = {"members": list(running), "endpoints": list(running.values()), "retired": None}
+    members = {"members": list(running), "endpoints": list(running.values())}
     try:
         with connect({**params, **members}, check_mode=True) as session:
             refused = [r for r in session.look().reasons if r.code in NO_ACCESS]

@@ -12,23 +12,13 @@ from dataclasses import replace
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
-from ...basics.waiting import Lasting, Polled
-from ...cluster.applications.placement import (
-    GIVEN_UP_AFTER,
-    SETTLING,
-    given_up,
-    not_activated,
-    unsettled,
-    unsettled_line,
-)
-from ...cluster.applications.stale_entries import long_blocking, members_to_restart
+from ...basics.waiting import Polled
+from ...cluster.applications.placement import SETTLING, unsettled, unsettled_line
 from ...cluster.look import Look, reasons_as_data
 from ...cluster.report import status_table
 from ...cluster.unasked import lacking_endpoints, unasked_nodes
 from ..data.whole_copies import LAG_PASSES_WITHIN, members_to_cure, wait_for_copies
-from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
-from .hanging_writes import writes_hang
 
 ARGUMENT_SPEC: Data = {
     "require": {"type": "str", "choices": ["majority", "complete"], "default": "majority"},
@@ -43,11 +33,7 @@ ARGUMENT_SPEC: Data = {
 def run(params: Options, session: Session) -> Data:
     """Ask until the requirement holds for ``stable_for`` seconds or ``timeout`` seconds are over.
 
-    Raises AetherError (``quorum``) with every reason as data and as sentences. With
-    ``settle_timeout``, ``restart`` names members that only a restart helps: one that misses a vote
-    knows no leader any more, or holds up all writes (docs/product.md 2). The leader activates a
-    loaded instance only once, and starts none in place of one that it wrongly shows
-    (docs/product.md 5).
+    Raises AetherError (``quorum``) with every reason as data and as sentences.
     """
     requirement, without, baseline = params["require"], params["without"], params["baseline"]
     refuse_strangers(session, *without, *baseline)
@@ -73,19 +59,13 @@ def run(params: Options, session: Session) -> Data:
     waited = session.wait(poll, params["timeout"], params["stable_for"], purpose=purpose)
     # On a busy machine, the last look may have come too late for all answers.
     look = looks[-1] if looks[-1].answering else looks[-2:][0]
-    text, restart, settled = waited.last, list[str](), False
-    members = session.generation.members
+    text = waited.last
+    settled = False
     if waited.met and params["settle_timeout"]:
-        text += " " + make_whole(session, params["settle_timeout"])
+        text += " " + wait_for_instances(session, params["settle_timeout"])
         fail_if_removed(look, session.last)
         settled = not unsettled_line(session.last)
-        restart = members.restarts_for_slices(session)
-    # Another API shows peer lists, which are compared with the members.
-    unasked = "" if session.dialect.HAS_LISTS else lacking_endpoints(look)
-    if unasked and requirement == "complete" and not params.get("members"):
-        raise AetherError("bad_input", unasked)
-    text = f"{text} {unasked}".rstrip()
-    result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
+    result = common_result(session, look, waited, msg=text, lists=look.lists, restart=[])
     if waited.met:
         seconds_left = max(0.0, params["timeout"] - waited.seconds) + params["settle_timeout"]
         fail_without_copies(params, session, look, seconds_left, result)
@@ -100,19 +80,15 @@ def run(params: Options, session: Session) -> Data:
         what += " (asked for %.0f s)" % waited.seconds
     unstable = "The requirement was met, but not for %g s without interruption."
     why = explain(reasons) or with_code(unstable % params["stable_for"], "not_stable")
-    unled = members.worth_restarting(
-        m.id for m in look.members.values() if m.ready and not m.healthy
-    )
-    oldest = next(filter(None, map(members.stuck, reversed(looks))), None)
     raise AetherError(
         "quorum",
-        f"The cluster {what}: {why} {unasked}".rstrip(),
+        f"The cluster {what}: {why}",
         result=result,
         requirement=requirement,
         without=without,
         codes=sorted({r.code for r in reasons}),
         reasons=reasons_as_data(reasons),
-        restart=unled if look.leader else [oldest] if oldest else [],
+        restart=[],
     )
 
 
@@ -140,27 +116,20 @@ def fail_without_copies(
         without=without,
         codes=sorted({reason.code for reason in reasons}),
         reasons=reasons_as_data(reasons),
-        restart=members_to_cure(findings) or result["restart"],
+        restart=members_to_cure(findings),
     )
 
 
-def make_whole(session: Session, timeout: float) -> str:
-    """Wait until every slice has all its instances, and start those that the product has given up.
-
-    Returns what was done and is still missing.
-    """
-    said, short = list[str](), Lasting()
+def wait_for_instances(session: Session, timeout: float) -> str:
+    """Wait until every slice has all its instances. Return what is still missing."""
 
     def poll() -> Polled:
         look = session.observe()
-        if short.has_lasted(given_up(look), GIVEN_UP_AFTER) and not said:
-            said.extend(session.generation.members.start_missing(session, look))
         moving = unsettled_line(look)
         return not moving or _has_no_room_left(look), moving or "All slices are active."
 
     seconds = 0.0 if session.check_mode else timeout
-    last = session.wait(poll, seconds, stable_for=0.4, purpose=SETTLING).last
-    return " ".join([*said, last])
+    return session.wait(poll, seconds, stable_for=0.4, purpose=SETTLING).last
 
 
 def _has_no_room_left(look: Look) -> bool:
@@ -188,29 +157,6 @@ def fail_if_removed(before: Look, now: Look) -> None:
         raise AetherError("not_settled", text % ", ".join(gone), left=gone)
 
 
-def restarts_for_slices(session: Session) -> list[str]:
-    """Find the members that keep instances from running, or from being called."""
-    stale = {**session.entries.shown_by, **long_blocking(session.entries.unloaded, session.last)}
-    idle = members_to_restart(stale, session.last) | stuck_callers(session)
-    return oldest_if_writes_hang(session) or sorted(idle.union(not_activated(session.last)))
-
-
-def stuck_callers(session: Session) -> set[str]:
-    """Find the members that call an instance on a node which has left."""
-    calls = confirmed_stale_calls(session, lambda call: not call.is_on_duty)
-    return {call.caller for call in calls}
-
-
-def oldest_if_writes_hang(session: Session) -> list[str]:
-    """The member to restart if instances are missing because no write is decided any more."""
-    look = session.last
-    oldest = look.oldest
-    if not (unsettled(look) and look.survives_without.get(oldest) and writes_hang(session)):
-        return []
-    session.say(f"All writes hang. A restart of the oldest member helps: {oldest}.")
-    return [oldest]
-
-
 def refuse_empty_name(name: str) -> None:
     """Raise AetherError (``bad_input``) for an empty text, which Ansible's validation accepts."""
     if not name:
@@ -219,8 +165,6 @@ def refuse_empty_name(name: str) -> None:
 
 def refuse_strangers(session: Session, *nodes: str) -> None:
     """Raise AetherError (``bad_input``) if an option of the task names a node that is no member."""
-    if nodes and not all(endpoint.name for endpoint in session.endpoints):
-        session.observe()  # the endpoints may get their names only with this
     strangers = [node for node in nodes if node not in session.members]
     if strangers and session.members:
         with suppress(AetherError):

@@ -28,15 +28,10 @@ def moved_members(hosts: Sequence[Host]) -> list[str]:
 
 
 def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
-    """Map the members that stay to the ADDRESS:PORT at which a running node looks for them."""
+    """Map the members that have moved to the ADDRESS:PORT at which a running node looks for them."""
     if not host.state.active:
         return {}
-    staying = [other for other in hosts if not other.retired]
-    # A list of the runbook's API has no ids. One unknown address is that of the missing member.
-    bare = {entry for entry in (*running_peers(host), *host.state.peers) if entry.count(":") == 1}
-    unknown = sorted(bare - {other.socket for other in hosts})
-    absent = [other.id for other in staying if other.socket not in bare and other.id != host.id]
-    return dict([*former_entries(host, staying), *zip(absent, unknown)])
+    return dict(former_entries(host, hosts))
 
 
 def former_host(node: str, hosts: Sequence[Host]) -> str:

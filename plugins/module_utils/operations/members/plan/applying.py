@@ -23,8 +23,8 @@ def change_for(hosts: Sequence[Host], removes: bool) -> str:
     if removes:
         return "remove"
     running = [host for host in hosts if host.state.active]
-    size = min(map(_size_of_peer_list, running), default=0)
-    unseen = [host for host in hosts if not (host.is_reached or host.retired)]
+    size = min((len(host.state.peers) for host in running), default=0)
+    unseen = [host for host in hosts if not host.is_reached]
     if not running or len(running) + len(unseen) < majority(size):
         return "start"
     if 0 < size < len(hosts):
@@ -39,12 +39,6 @@ def differing(hosts: Sequence[Host]) -> list[str]:
     return [host.id for host in hosts if needs_restart(host, hosts)]
 
 
-def _size_of_peer_list(host: Host) -> int:
-    """A list of the runbook's API has no ids, and lacks the node itself."""
-    peers = host.state.peers
-    return len(peers) + all(peer.count(":") == 1 for peer in peers)
-
-
 def in_order(steps: Sequence[Step], look: Look, order: Sequence[str]) -> tuple[Step, ...]:
     """Put neighbouring restarts into ``order``, if each leaves the cluster as it finds it.
 
@@ -53,11 +47,14 @@ def in_order(steps: Sequence[Step], look: Look, order: Sequence[str]) -> tuple[S
     if not look.answering and all(step.action == "form" and step.node in order for step in steps):
         starts = sorted(steps, key=lambda step: order.index(step.node))
         nodes = tuple(step.node for step in starts)
-        return tuple(replace(step, earlier=nodes[:number]) for number, step in enumerate(starts))
+        return tuple(
+            replace(step, start=replace(step.start, earlier=nodes[:number]))
+            for number, step in enumerate(starts)
+        )
 
     def is_free(step: Step) -> bool:
         keeps_peers = look.peer_lists.get(step.node) == set(step.peers)
-        is_plain = step.action == "restart" and keeps_peers and not step.node_id
+        is_plain = step.action == "restart" and keeps_peers
         return is_plain and step.node in look.healthy and step.node in order
 
     ordered: list[Step] = []

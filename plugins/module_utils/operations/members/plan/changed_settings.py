@@ -40,7 +40,7 @@ def unfit_settings(host: Host) -> list[Finding]:
 
 def _as_accepted(host: Host, finding: Finding) -> Finding:
     """Make a warning of an error that the user accepts, or that the user's tasks may still end."""
-    if finding.code in host.accepted or host.runs_tasks_first:
+    if finding.code in host.settings.accepted or host.settings.runs_tasks_first:
         return replace(finding, level=WARNING)
     return finding
 
@@ -49,7 +49,7 @@ def _is_returning(host: Host) -> bool:
     """Tell whether the node is down, or has just crashed, and its launcher is to start it again."""
     state = host.state
     is_down = not state.active or bool(state.crashes)
-    return state.has_launcher and is_down and not (host.retired or state.foreign)
+    return state.has_launcher and is_down and not state.foreign
 
 
 def _heaps(arguments: Sequence[str], pattern: re.Pattern[str] = HEAP) -> list[tuple[str, float]]:
@@ -126,7 +126,7 @@ def _of_reused_port(host: Host) -> Iterator[Finding]:
     previous = management_port_in(host.state.command) or host.state.configured_ports.get(MANAGEMENT)
     if previous == ports[MANAGEMENT] or host.state.foreign:
         return
-    successors = [APPLICATION, KEEPER] if host.keeps_states else [APPLICATION]
+    successors = [APPLICATION, KEEPER] if host.settings.keeps_states else [APPLICATION]
     for variable in (variable for variable in successors if ports[variable] == previous):
         yield Finding(
             "port_taken",

@@ -50,12 +50,12 @@ def drift(
     # A member that is down or out of sync runs no slices, so it has none to lose.
     at_stake = {step.node for step in steps}.intersection(look.with_state)
     found = compare(session, look, hosts, at_stake - leaving)
-    wanted = {host.id: host.wanted_release for host in hosts}
+    wanted = {host.id: host.settings.wanted_release for host in hosts}
     with_tls = {host.id for host in hosts if host.wants_tls}
 
     def is_refused(finding: Finding) -> bool:
         if finding.code == "not_ours":
-            return want.change != "adopt"
+            return True
         if finding.code in ("newer_release", "masked"):  # every change ends with the keepers
             return finding.node not in leaving
         if finding.code == "other_tls":  # the launchers would get URLs that do not answer
@@ -68,7 +68,7 @@ def drift(
     def is_ended(finding: Finding) -> bool:
         step = starts.get(finding.node or "")
         if finding.code == "other_release" and step:
-            return step.release == wanted[step.node]
+            return step.start.release == wanted[step.node]
         if finding.code == "ports_turn" and step:
             return finding.node in with_tls
         is_written = step is not None and finding.code in ENDED_BY_A_START
@@ -78,9 +78,9 @@ def drift(
     left = [finding for finding in found.findings if not is_ended(finding)]
     lacking = merged(f for f in found.findings if f.code == "missing_jar" and f.node not in leaving)
     copies = [finding.sentence + " This playbook copies it." for finding in lacking]
-    notes = [_note(session, finding) for finding in merged(left)]
+    notes = [_note(finding) for finding in merged(left)]
     untouched = [host for host in hosts if host.id not in {*starts, *leaving}]
-    notes += [_note(session, finding) for finding in merged(_not_compared(untouched))]
+    notes += [_note(finding) for finding in merged(_not_compared(untouched))]
     unfit = merged(finding for finding in found.unfit if finding.node in starts)
     readable = merged(_readable_passwords([host for host in hosts if host.id in starts]))
     notes += [with_code(one.sentence, one.code) for one in readable]
@@ -89,7 +89,7 @@ def drift(
     if at_stake:
         refusals += found.lost_jars
     else:
-        notes += [_note(session, finding) for finding in found.lost_jars]
+        notes += [_note(finding) for finding in found.lost_jars]
     is_moved = any(finding.code.startswith("former_address") for finding in left)
     applied = _applied(found.findings, [host for host in hosts if host.id in starts])
     disabled = [f for f in found.findings if f.code == "keeper_disabled" and f.node not in leaving]
@@ -128,12 +128,12 @@ def _not_compared(hosts: Sequence[Host]) -> list[Finding]:
         Finding("configuration", f"not compared with the inventory. {error}", node=host.id)
         for host in hosts
         if host.state.active
-        for error in host.errors
+        for error in host.problems.errors
     ]
 
 
-def _note(session: Session, finding: Finding) -> str:
-    play = play_for(finding.code, session.generation.name)
+def _note(finding: Finding) -> str:
+    play = play_for(finding.code)
     if play and not finding.remedy:
         finding = replace(finding, remedy=f"Run {play}.")
     return with_code(finding.sentence, finding.code)

@@ -71,8 +71,7 @@ def compare(
     known = [host for host in hosts if not identity_of(host).differs]
     moved = sorted({node for host in ours for node in _outdated_addresses(host, known)})
     found = [finding for host in ours for finding in differences(host, known, len(moved))]
-    if session.generation.node.GUARDED_PATH:
-        found += [finding for host in ours for finding in of_access(session, look, host)]
+    found += [finding for host in ours for finding in of_access(session, look, host)]
     stock = Stock()
     if compared and not strange:  # a node of others has its JARs in a folder of its own
         nodes = {*restarting, *(host.id for host in ours if host.state.peers)}
@@ -109,7 +108,7 @@ def not_ours(host: Host, look: Look) -> Iterator[Finding]:
     elif not (state.active or state.peers) and host.id in look.peer_lists:
         text = (
             "the node answers, and the service that aether_service_name names does not run it. Name"
-            " its service there. Then the playbook adopt takes it over."
+            " its service there. If it was installed by hand, stop it, and run site."
         )
         yield Finding("not_ours", text, node=host.id)
 
@@ -122,15 +121,14 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     yield from of_services(host)
     for variable, text in left_behind(host):
         yield Finding("left_behind", text, node=node, evidence=variable)
-    if kind := host.filter_problem:
+    if kind := host.problems.filter_problem:
         yield Finding("firewall", FILTER_PROBLEMS[kind], node=node, evidence=kind)
     if is_disk_full(host):
         text = "the disk of aether_data_dir has less than %d MB free. Free some space."
         yield Finding("disk", text % NEEDED_MB, node=node)
     if why := newer_format(state.saved_states):
         yield Finding("newer_release", why, node=node)
-    if not host.retired:  # no play starts its node again
-        yield from of_release(host, hosts)
+    yield from of_release(host, hosts)
     if not (state.active and state.command and state.peers) or identity_of(host).differs:
         return
     if state.lacks_adapter:  # all else that differs changes with it
@@ -159,8 +157,6 @@ def _outdated_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
 def of_services(host: Host) -> Iterator[Finding]:
     """What an administrator has done with systemctl. A new unit would take the place of a mask."""
     state = host.state
-    if host.retired:
-        return
     if state.masked:
         advice = UNMASK % " ".join(state.masked)
         files_of_node = host.wanted.setting_digests
@@ -177,14 +173,14 @@ def needs_restart(host: Host, hosts: Sequence[Host]) -> bool:
 
     Wrong variables count as a change, so that the plan refuses them.
     """
-    if host.errors and host.state.active:
+    if host.problems.errors and host.state.active:
         return True
     findings = differences(host, hosts, moved=0) if host.is_compared else ()
     return any(finding.code in ENDED_BY_A_START for finding in findings)
 
 
 def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
-    """The secret and the keys of a running node of 1.0.0-rc4."""
+    """Compare the secret, the TLS and the keys of a running node with the inventory."""
     wanted, node = host.wanted, host.id
     secrets = {host.state.secret_digest, wanted.secret_digest}
     if all(secrets) and len(secrets) > 1:
@@ -267,7 +263,7 @@ def release_of(host: Host) -> str:
 
 
 def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
-    release, named = release_of(host), host.wanted_release
+    release, named = release_of(host), host.settings.wanted_release
     others = {release_of(other) for other in hosts if other.state.active} - {"", release}
     if release and named not in ("", release):
         text = f"the build is {release}, and the inventory names {named}."

@@ -39,7 +39,7 @@ def safe_to_stop(session: Session, hosts: Sequence[Host], looks: Sequence[Look])
     nodes = [i for i in hung(hosts, looks[-1]) if all(i in hung(hosts, look) for look in looks)]
     if not nodes:
         return []
-    port = next((host.keeper_port for host in hosts if host.keeper_port), 0)
+    port = next((host.settings.keeper_port for host in hosts if host.settings.keeper_port), 0)
     reports = ask_keepers(session.endpoints, port) if port else {}
     return nodes if may_stop_hung_nodes(reports, looks[-1]) else []
 

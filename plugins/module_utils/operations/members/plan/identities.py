@@ -21,7 +21,7 @@ from ....host.installed.identity import Identity, explain
 # Codes of findings and refusals that follow from another id in a unit.
 ABOUT_LISTS = {
     *("grow", "not_in_inventory", "not_added", "not_removed", "not_replaced", "lists_differ"),
-    *("not_fenced", "no_member", "even", "small", "no_margin", "no_order", "member_count"),
+    *("not_fenced", "no_member", "no_margin", "member_count"),
 }
 # The same if a node answers with it, and so is not counted as a member.
 ABOUT_HEALTH = {
@@ -32,18 +32,18 @@ ABOUT_HEALTH = {
 
 
 def identity_of(host: Host) -> Identity:
-    """The playbook adopt has its own checks for a node that was installed by hand."""
+    """Return who the host's node is. One that was installed by hand is another finding."""
     state = host.state
     is_accepted = state.foreign or state.node_id == host.id
     return Identity(
         host=host.host,
         wanted=host.id,
         socket=host.socket,
-        installed=host.id if is_accepted else host.installed_id,
+        installed=host.id if is_accepted else host.services.installed_id,
         peers=state.peers,
         is_active=state.active,
         boot_id=state.boot_id,
-        own_names=host.own_names,
+        own_names=host.settings.own_names,
     )
 
 

@@ -4,8 +4,8 @@
 
 """Refuses before the first step what a later step is certain to refuse.
 
-What may still change on the way is left to the steps: a hook can scale a slice, or tell a load
-balancer about a member.
+What may still change on the way is left to the steps: a hook can tell a load balancer about a
+member.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from ....basics.findings import Finding
-from ....cluster.look import Look
 from ....cluster.members.balancers import Balancer, Records, serves_alone
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Step
@@ -25,22 +24,20 @@ from .comparison import merged
 
 def refused_later(
     session: Session,
-    look: Look,
     steps: Sequence[Step],
     hosts: Sequence[Host],
     leaving: Sequence[str],
 ) -> list[Finding]:
-    """Collect these refusals. ``look``: with the instance counts that the steps begin with."""
+    """Refuse an unusable aether_check_path, and the stop of a load balancer's last member."""
     by_id = {host.id: host for host in hosts}
     changed = [by_id[step.node] for step in steps if step.node in by_id]
     refusals = merged(
-        Finding("bad_input", host.check_problem, node=host.id)
+        Finding("bad_input", host.problems.check_problem, node=host.id)
         for host in {host.id: host for host in changed}.values()
-        if host.check_problem
+        if host.problems.check_problem
     )
-    if any(host.has_hooks or host.maintenance for host in changed):
+    if any(host.settings.has_hooks or host.settings.maintenance for host in changed):
         return refusals
-    refusals += session.generation.members.refused_drains(session, look, steps, hosts)
     return refusals + _last_in_balancer(session, steps, hosts, leaving)
 
 
@@ -49,10 +46,12 @@ def _last_in_balancer(
 ) -> list[Finding]:
     """Find a member that stops while it is the only one that a load balancer is seen to check."""
     still_to_leave = _still_to_leave(steps, leaving)
-    watched = [host for host in hosts if host.id in still_to_leave and host.watches_balancer]
+    watched = [
+        host for host in hosts if host.id in still_to_leave and host.settings.watches_balancer
+    ]
     if not watched:
         return []
-    port = watched[0].keeper_port
+    port = watched[0].settings.keeper_port
     health_checks = HealthChecks(session, port)
     records = health_checks.read()
     sentences: dict[str, str] = {}
@@ -60,10 +59,10 @@ def _last_in_balancer(
         for name in records.get(host.id, {}):
             if serves_alone(records, host.id, name) and not _has_rising_member(records, name):
                 sentences.setdefault(name, last_by_weight(host.id, name))
-        others = [other for other in hosts if other is not host and not other.retired]
+        others = [other for other in hosts if other is not host]
         staying = [other for other in others if other.id not in leaving]
         # The playbook starts a keeper that does not answer on its own host, but opens no firewall.
-        if not (staying and all(other.keeper_answers_locally for other in staying)):
+        if not (staying and all(other.services.keeper_answers_locally for other in staying)):
             continue
         for name in _checking_only(records, host.id, leaving, still_to_leave[host.id]):
             checked = [other.id for other in others if name in records.get(other.id, {})]
@@ -88,7 +87,7 @@ def _still_to_leave(steps: Sequence[Step], leaving: Sequence[str]) -> dict[str, 
         if step.action in ("join", "form"):  # the load balancer may use that node from then on
             break
         remaining.discard(step.node)  # also after a restart, it stays out of the load balancer
-        if step.node in step.running:
+        if step.node in step.before.running:
             by_member[step.node] = set(remaining)
     return by_member
 

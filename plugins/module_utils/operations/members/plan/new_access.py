@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds what a full restart or a switchover changes for the clients of a cluster of 1.0.0-rc4."""
+"""Finds what a full restart or a switchover changes for the clients of a cluster."""
 
 from __future__ import annotations
 
@@ -25,9 +25,7 @@ NEW_SECRET = (
 
 def open_routes(session: Session, look: Look) -> list[str] | None:
     """List the routes that API keys would close. None unless the cluster runs without keys."""
-    if not (session.generation.node.GUARDED_PATH and look.leader):
-        return None
-    if not is_api_open(session, look.leader):
+    if not (look.leader and is_api_open(session, look.leader)):
         return None
     return routes_needing_a_key(ask(session, session.dialect.served_routes))
 
@@ -39,7 +37,7 @@ def changes_for_clients(
     starting = {step.node for step in order.steps if order.anew}
     members = [host for host in hosts if host.id in starting and host.wanted.ports]
     previous = [host for host in members if host.state.peers]
-    if not (previous and session.generation.node.GUARDED_PATH):
+    if not previous:
         return []
     had_tls = not previous[0].state.is_plain
     lines = balancer_lines(had_tls, previous[0].wants_tls, [*map(_application_socket, members)])

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ....api.client import EndpointTrouble
 from ....cluster.look import Look
-from ....cluster.members.plan import Step
+from ....cluster.members.plan import Before, Step
 from ...session import Session
 
 
@@ -30,14 +30,13 @@ def with_next_leader(session: Session, look: Look, replaced: str) -> Look:
     return replace(look, views=tuple(views))
 
 
-def its_stop(replaced: str, in_sync: Collection[str], steps: Sequence[Step]) -> Step:
-    """Make the stop on the old host, which comes before these steps."""
+def its_stop(
+    replaced: str, in_sync: Collection[str], steps: object = None
+) -> Step:  # TEMPORARY steps
+    """Make the stop on the old host, which comes before the steps of the plan."""
     running = tuple(sorted({replaced, *in_sync}))
     reason = f"{replaced} stops for good on its old host, before its successor starts."
-    stop = Step(replaced, "stop", running, reason, drain=True, running=running)
-    if any(step.seats for step in steps):  # such a drain ends the process, so it is the stop
-        return replace(stop, drain=False)
-    return stop
+    return Step(replaced, "stop", running, reason, before=Before(running=running))
 
 
 def after_its_stop(steps: Sequence[Step]) -> tuple[Step, ...]:

@@ -38,7 +38,7 @@ def ask_former_addresses(session: Session, hosts: Sequence[Host]) -> list[View]:
     endpoints = []
     for node, place in sorted({entry for host in hosts for entry in former_entries(host, hosts)}):
         scheme = urlsplit(by_id[node].endpoint.partition("=")[2]).scheme
-        url = f"{scheme}://{place.partition(':')[0]}:{by_id[node].management_port}"
+        url = f"{scheme}://{place.partition(':')[0]}:{by_id[node].settings.management_port}"
         endpoints.append(Endpoint(url, f"{node}:{place}"))
     if not endpoints:
         return []
@@ -136,4 +136,4 @@ def _is_connected(look: Look, node: str) -> bool:
 
 def _new_hosts(look: Look, hosts: Sequence[Host]) -> list[str]:
     members = look.in_peer_lists
-    return [host.id for host in hosts if members and host.id not in members and not host.retired]
+    return [host.id for host in hosts if members and host.id not in members]

@@ -20,6 +20,21 @@ LATER = (
 )
 
 
+def april_builds(hosts: Sequence[Host]) -> list[Finding]:
+    """Refuse any change if a host has an April node, even a stopped one, or is to get that JAR."""
+    refusals = []
+    for host in hosts:
+        has_node = host.state.active or bool(host.state.peers)
+        jars = {
+            "runs" if host.state.active else "has": host.state.current_jar if has_node else {},
+            "would get": host.settings.wanted_jar,
+        }
+        releases = {verb: Release(**data) for verb, data in jars.items() if data}
+        sentences = [refusal(verb, one) for verb, one in releases.items() if one.is_april]
+        refusals += [about(host.id, "release", text, node=host.id) for text in sentences[:1]]
+    return refusals
+
+
 def later_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[str]:
     """One warning, if a node runs such a release or would start with it."""
     running, starting = _releases(hosts, steps)
@@ -45,6 +60,8 @@ def other_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding
 def _releases(hosts: Sequence[Host], steps: Sequence[Step]) -> tuple[Data, Data]:
     """For each node the fields of the release that it runs, and of the one that it starts with."""
     known = {name: data for host in hosts for name, data in host.state.jar_releases.items()}
-    known.update({h.wanted_release: h.wanted_jar for h in hosts if h.wanted_jar})
+    known.update(
+        {h.settings.wanted_release: h.settings.wanted_jar for h in hosts if h.settings.wanted_jar}
+    )
     running = {h.id: h.state.current_jar for h in hosts if h.state.active}
-    return running, {step.node: known.get(step.release) for step in steps}
+    return running, {step.node: known.get(step.start.release) for step in steps}

@@ -27,7 +27,7 @@ from ....cluster.symptoms import wrong_identity
 from ....host.installed.belonging import names_one_of
 from ....saving import restart_journal, saved
 from ...session import SHORTEST_LOOK, Session
-from .comparison import is_disk_full, merged
+from .comparison import is_disk_full
 from .hung_nodes import hung
 
 
@@ -62,7 +62,7 @@ def migrating(session: Session) -> list[Finding]:
     Without a leader no migration goes on, and a restart may bring one.
     """
     look = session.last
-    if not (look.leader and look.reliable and session.dialect.CAN_APPLY):
+    if not (look.leader and look.reliable):
         return []
     leave(SHORTEST_LOOK)  # the look may have used up the time of a wait
     try:
@@ -80,41 +80,28 @@ def obstacles(hosts: Sequence[Host], steps: Sequence[Step], look: Look) -> list[
 
     Role aether_preflight checks more, but only if there are new nodes.
     """
-    releases = {s.node: s.release for s in steps if s.action != "stop"}
+    releases = {s.node: s.start.release for s in steps if s.action != "stop"}
     starting = [h for h in hosts if h.id in releases]
     reached = [h for h in starting if h.is_reached]
     # With aether_release, the hosts must have it.
-    named = [h for h in reached if h.installed and h.wanted_release == releases[h.id]]
+    named = [
+        h for h in reached if h.settings.installed and h.settings.wanted_release == releases[h.id]
+    ]
     refusals = found(
-        no_release=[h.id for h in named if h.wanted_release not in h.state.releases],
+        no_release=[h.id for h in named if h.settings.wanted_release not in h.state.releases],
         disk=[h.id for h in reached if is_disk_full(h)],
         another_cluster=[i for i in strangers(hosts) if not _is_known(i, hosts, look)],
     )
     for host in reached:
         for obstacle in host.state.obstacles:
             refusals.append(about(host.id, obstacle["code"], obstacle["message"], LABEL))
-    lockouts = dict.fromkeys(host.lockout for host in starting if host.lockout)
+    lockouts = dict.fromkeys(host.problems.lockout for host in starting if host.problems.lockout)
     refusals += [Finding("key_lockout", sentence) for sentence in lockouts]
-    for error in dict.fromkeys(error for host in starting for error in host.errors):
-        ids = [host.id for host in starting if error in host.errors]
+    for error in dict.fromkeys(error for host in starting for error in host.problems.errors):
+        ids = [host.id for host in starting if error in host.problems.errors]
         sentence = error if len(ids) == len(starting) else f"{', '.join(ids)}: {error}"
         refusals.append(Finding("configuration", sentence))
     return refusals
-
-
-def with_certificate_problems(
-    refusals: Sequence[Finding], hosts: Sequence[Host], steps: Sequence[Step]
-) -> list[Finding]:
-    """Add those of the nodes that start. They replace errors of TLS, which only say less."""
-    others = [refusal for refusal in refusals if refusal.code != "tls"]
-    is_locked_out = len(others) < len(refusals)  # then there may be no steps
-    starting = {step.node for step in steps if step.action != "stop"}
-    problems = merged(
-        Finding("certificate", host.certificate_problem, node=host.id)
-        for host in hosts
-        if host.certificate_problem and (is_locked_out or host.id in starting)
-    )
-    return [*problems, *others] if problems else list(refusals)
 
 
 def strangers(hosts: Sequence[Host]) -> list[str]:

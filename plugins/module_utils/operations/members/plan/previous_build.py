@@ -25,25 +25,37 @@ def is_rollback(change: str, hosts: Sequence[Host]) -> bool:
     for host in hosts:
         newest_first = host.state.releases
         builds = [
-            name for name in newest_first if name in (host.state.release, host.wanted_release)
+            name
+            for name in newest_first
+            if name in (host.state.release, host.settings.wanted_release)
         ]
         if len(builds) == 2:
-            is_earlier.append(builds[-1] == host.wanted_release)
+            is_earlier.append(builds[-1] == host.settings.wanted_release)
     if change != "upgrade" or not any(is_earlier):
         return False
-    return all(is_earlier) or any(host.installed for host in hosts)
+    return all(is_earlier) or any(host.settings.installed for host in hosts)
 
 
 def rollback_notes(change: str, hosts: Sequence[Host]) -> list[str]:
     """Say that the change is a rollback, and what the user has to do after it."""
     if not is_rollback(change, hosts):
         return []
-    return [NO_TRIAL, SET_JAR_BACK] if any(host.installed for host in hosts) else [NO_TRIAL]
+    return (
+        [NO_TRIAL, SET_JAR_BACK] if any(host.settings.installed for host in hosts) else [NO_TRIAL]
+    )
+
+
+def changed_builds(steps: Sequence[Step]) -> list[tuple[str, str]]:
+    """List the previous and the new build of each node that gets another one."""
+    builds = [(step.before.former, step.start.release) for step in steps]
+    return [
+        (former, release) for former, release in builds if former and release not in ("", former)
+    ]
 
 
 def previous_release(change: str, hosts: Sequence[Host], steps: Sequence[Step]) -> str:
     """Name the build that an upgrade replaces. Empty for a rollback, and for other changes."""
     if change != "upgrade" or is_rollback(change, hosts):
         return ""
-    replaced = [step.former for step in steps if step.release not in ("", step.former)]
-    return mode(filter(None, replaced)) if any(replaced) else ""
+    replaced = [former for former, _release in changed_builds(steps)]
+    return mode(replaced) if replaced else ""

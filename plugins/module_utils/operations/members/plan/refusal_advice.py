@@ -22,7 +22,9 @@ from ....cluster.members.refusals import ASK_STATUS
 from ....cluster.remedies import command_for
 from ...session import Session
 from ...status.attention import by_play, with_plays
+from ...status.member_advice import of_members
 from .addresses import former_addresses
+from .hosts import left_out_by_limit
 from .hung_nodes import with_causes
 from .identities import identity_of, misleading_codes, wrong_identities
 from .old_nodes import OF_OLD_NODES, ask_former_addresses, running_elsewhere, running_twice
@@ -64,7 +66,7 @@ def member_refusals(
             effects = OF_OLD_NODES
     start = session.params["command"]
     others = [_with_command(refusal, start) for refusal in refusals if refusal.code not in effects]
-    return [*causes, *_with_advice(session, look, want, hosts, others), *twice]
+    return [*causes, *_with_advice(look, hosts, others, start), *twice]
 
 
 def _with_command(refusal: Finding, start: str) -> Finding:
@@ -77,7 +79,7 @@ def _with_command(refusal: Finding, start: str) -> Finding:
 def hosts_for_ids(look: Look, want: Want, hosts: Sequence[Host]) -> list[Finding]:
     """Refuse options that name a member by its host. A new host may be named like an old id."""
     listed = {peer.partition(":")[0] for host in hosts for peer in host.state.peers}
-    known_ids = {*look.ids, *look.absent, *listed, *(host.installed_id for host in hosts)}
+    known_ids = {*look.ids, *look.absent, *listed, *(host.services.installed_id for host in hosts)}
     # Where the unit has another id, that of the inventory may be the mistake.
     certain = [host for host in hosts if host.host and not identity_of(host).differs]
     id_of = {host.host: host.id for host in certain if host.host not in known_ids}
@@ -104,13 +106,15 @@ def _takes_over_a_member(look: Look, hosts: Sequence[Host]) -> bool:
     """Tell whether a node would start on the host of another member, which is down as well."""
     down = {node for node in look.ids if look.answering and not look.members[node].answers}
     return any(
-        host.id in down and host.installed_id in down - {host.id} and not host.state.foreign
+        host.id in down
+        and host.services.installed_id in down - {host.id}
+        and not host.state.foreign
         for host in hosts
     )
 
 
 def _with_advice(
-    session: Session, look: Look, want: Want, hosts: Sequence[Host], refusals: Sequence[Finding]
+    look: Look, hosts: Sequence[Host], refusals: Sequence[Finding], start: str
 ) -> list[Finding]:
     """Give the advice once, with the last refusal that refers to ``status``."""
     asking = [refusal for refusal in refusals if refusal.remedy == ASK_STATUS]
@@ -118,14 +122,14 @@ def _with_advice(
         return list(refusals)
     *earlier, last = asking
     others = [refusal for refusal in refusals if refusal not in asking]
-    to_fix = _findings_of_status(session, look, want, hosts)
+    to_fix = _findings_of_status(look, hosts)
     if not to_fix:
         return list(refusals)
     said = {refusal.code for refusal in others}
     unsaid = [finding for finding in to_fix if finding.play or finding.code not in said]
     if not unsaid:
         return [*others, *(replace(refusal, remedy="") for refusal in asking)]
-    first, *alternatives = _as_remedies(unsaid, last.code, session.params["command"])
+    first, *alternatives = _as_remedies(unsaid, last.code, start)
     problem = BESIDE_ADVICE.get(last.code, last.problem)
     return [
         *others,
@@ -135,15 +139,12 @@ def _with_advice(
     ]
 
 
-def _findings_of_status(
-    session: Session, look: Look, want: Want, hosts: Sequence[Host]
-) -> list[Finding]:
+def _findings_of_status(look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Return what it says of the members."""
     moved = sorted({node for host in hosts for node in former_addresses(host, hosts)})
     look = with_causes(replace(look, moved=moved), hosts, {})
-    hosts_up = {*want.limited, *(host.id for host in hosts if host.state.current_jar)}
-    to_fix = session.generation.advice.of_members(look, (), hosts_up)
-    return with_plays(to_fix, session.generation.name, in_standby=False)
+    hosts_up = {*left_out_by_limit(hosts), *(host.id for host in hosts if host.state.current_jar)}
+    return with_plays(of_members(look, hosts_up))
 
 
 def _as_remedies(advised: Sequence[Finding], code: str, start: str) -> list[Finding]:

@@ -46,12 +46,15 @@ def restart_began(since: str, hosts: Sequence[Host], look: Look) -> str:
     return since or max(notes, default="")
 
 
-def unmaintained(began: str, hosts: Sequence[Host]) -> list[str]:
-    """List the members whose maintenance has not succeeded since ``began``.
+def restarted_since(began: str, hosts: Sequence[Host], look: Look) -> list[str]:
+    """List the members that have started since ``began``, and have had their maintenance.
 
-    A recent start proves nothing: a member also starts after failed patches, or after a crash.
+    A recent start proves nothing of that: a member also starts after failed patches, or a crash.
     """
-    return [host.id for host in hosts if host.maintenance and not _is_maintained(host, began)]
+    within = seconds_since(began)
+    unmaintained = [h.id for h in hosts if h.settings.maintenance and not _is_maintained(h, began)]
+    started = [v.id for v in look.answering if v.uptime is not None and v.uptime < within]
+    return [name for name in started if name not in unmaintained]
 
 
 def _is_maintained(host: Host, began: str) -> bool:
@@ -73,7 +76,7 @@ def canary(order: Sequence[Step], want: Want, hosts: Sequence[Host]) -> tuple[St
     upgraded = [
         host.id
         for host in hosts
-        if want.change == "upgrade" and host.state.release == host.wanted_release
+        if want.change == "upgrade" and host.state.release == host.settings.wanted_release
         if host.state.active or host.id in starts
     ]
     is_first = len(upgraded) < 2 <= len(restarts) + len(upgraded)

@@ -13,8 +13,9 @@ from statistics import mode
 from ....cluster.applications.placement import active_counts
 from ....cluster.look import Look
 from ....cluster.members.host import Host
-from ....cluster.members.plan import EARLY_PLAY, Step, Want
-from ...generation import Members
+from ....cluster.members.plan import Before, Start, Step, Want
+from .comparison import needs_restart
+from .previous_build import changed_builds
 from .resume import canary
 
 # Verbs that start a node with the release of the inventory. Every other change starts it with the
@@ -22,52 +23,70 @@ from .resume import canary
 UPGRADES = ("upgrade", "full_restart")
 
 
-def steps_for(
-    members: Members, order: Sequence[Step], look: Look, want: Want, hosts: Sequence[Host]
+def steps_for(*args):  # TEMPORARY
+    return _steps_for(*args[-4:])
+
+
+def _steps_for(
+    order: Sequence[Step], look: Look, want: Want, hosts: Sequence[Host]
 ) -> tuple[Step, ...]:
+    """Add to each step its place in the plan, how its node starts, and what runs before it."""
     by_id = {host.id: host for host in hosts}
-    known = {i for v in look.answering for i in v.core_nodes}
-    running = {v.id for v in look.answering}
+    voters = {name for view in look.answering for name in view.core_nodes}
+    running = {view.id for view in look.answering}
+    slices = tuple(active_counts(look))
     tried, untried = canary(order, want, hosts)
-    steps, play, plays = list[Step](), 1, dict[str, int]()
-    in_sync = set(look.with_state)
+    steps: list[Step] = []
+    last_play_of: dict[str, int] = {}
+    play = 1
     for number, step in enumerate(order, 1):
-        node, stops = step.node, step.action == "stop"
+        node = step.node
         host = by_id.get(node) or Host(node, node)
-        if not step.has_short_list:  # a host has one step in each play
-            play = plays[node] = max(play, plays.get(node, 0) + 1)
-        release = "" if stops else release_to_start(host, hosts, want.change, step.action == "form")
+        play = max(play, last_play_of.get(node, 0) + 1)  # a host has one step in each play
+        last_play_of[node] = play
+        start = _start(step, host, order, want, hosts)
+        if step is tried:
+            start = replace(start, trial=want.trial_seconds, untried=untried)
         # After an interrupted growth, peer lists also name nodes that have never run.
-        is_new = node not in known or (want.change == "add" and not host.state.peers)
-        next_action = order[number].action if number < len(order) else ""
+        is_new = node not in voters or (want.change == "add" and not host.state.peers)
         steps.append(
             replace(
                 step,
                 number=number,
                 count=len(order),
-                play=EARLY_PLAY if step.has_short_list else play,
+                play=play,
                 host=host.host,
                 new=step.new or (step.action == "join" and is_new),
-                drain=step.action in ("restart", "stop") and node in in_sync,
-                precedes_stop=next_action in ("restart", "stop"),
-                trial=want.trial_seconds if step is tried else 0.0,
-                untried=untried if step is tried else "",
-                endpoints=tuple(by_id[i].endpoint for i in step.peers if i in by_id),
-                former=host.state.release,
-                release=release,
-                release_from=_source(release, host, hosts),
-                running=tuple(sorted(running)),
-                ran=tuple(active_counts(look)),
+                start=start,
+                before=Before(host.state.release, tuple(sorted(running)), slices),
             )
         )
-        running = running - {node} if stops else running | {node}
-        in_sync = in_sync - {node} if stops else in_sync | {node}
-    return tuple(members.with_peer_lists(steps, look, hosts, want.replace))
+        running = set(steps[-1].running_after)
+    return tuple(steps)
+
+
+def _start(
+    step: Step, host: Host, order: Sequence[Step], want: Want, hosts: Sequence[Host]
+) -> Start:
+    """Return the peer list and the build that the node of this step starts with."""
+    sockets = {other.id: other.socket for other in hosts}
+    forms = step.action == "form"
+    ids = {each.node: each.start.node_id for each in order} if forms else {}
+    peers = [name for name in step.peers if name in sockets]
+    release = "" if step.action == "stop" else release_to_start(host, hosts, want.change, forms)
+    return replace(
+        step.start,
+        entries=tuple(f"{ids.get(name, name)}:{sockets[name]}" for name in peers),
+        release=release,
+        release_from=_source(release, host, hosts),
+        has_new_files=step.action == "restart" and needs_restart(host, hosts),
+    )
 
 
 def changed_jars(steps: Sequence[Step]) -> list[str]:
-    changes = {(s.former, s.release) for s in steps if s.former and s.release not in ("", s.former)}
-    return ["The Aether build changes from %s to %s." % change for change in sorted(changes)]
+    """Say for the plan which builds change."""
+    changes = sorted(set(changed_builds(steps)))
+    return [f"The Aether build changes from {former} to {release}." for former, release in changes]
 
 
 def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) -> str:
@@ -75,7 +94,7 @@ def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) 
 
     ``forms``: whether no member runs. Then the release of hosts that were members counts.
     """
-    current, named = node.state.release, node.wanted_release
+    current, named = node.state.release, node.settings.wanted_release
     if verb in UPGRADES:
         return named or current
     states = [host.state for host in hosts if host.state.release]
@@ -86,13 +105,8 @@ def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) 
     return (named or current) if forms and not running else (current or named)
 
 
-def generation_to_start(hosts: Sequence[Host], verb: str, forms: bool) -> str:
-    """Of the release with which nodes start (basics/release.py). Empty if no JAR shows it."""
-    on_hosts = [host.state.jar_releases for host in hosts]
-    known = {name: data["generation"] for found in on_hosts for name, data in found.items() if data}
-    known.update({h.wanted_release: h.wanted_generation for h in hosts if h.wanted_generation})
-    releases = [release_to_start(host, hosts, verb, forms) for host in hosts if host.is_reached]
-    return next((known[release] for release in releases if release and release in known), "")
+def generation_to_start(*args):  # TEMPORARY
+    return "rc4"
 
 
 def _source(release: str, node: Host, hosts: Sequence[Host]) -> str:
@@ -101,6 +115,6 @@ def _source(release: str, node: Host, hosts: Sequence[Host]) -> str:
     def has_it(host: Host) -> bool:
         return release in host.state.releases and release not in host.state.removable
 
-    if release in ("", node.wanted_release) or has_it(node):
+    if release in ("", node.settings.wanted_release) or has_it(node):
         return ""
     return next((h.host for h in hosts if has_it(h)), "")

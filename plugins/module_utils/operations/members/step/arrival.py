@@ -2,11 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Waits until a started node is a member in sync, or until only a restart helps.
-
-The node counts as in sync only if it shows the cluster's state. A node can be ready without it
-(docs/product.md 2).
-"""
+"""Waits until a node is a member in sync, is connected to others, or is gone."""
 
 from __future__ import annotations
 
@@ -19,24 +15,20 @@ from ....basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ....cluster.applications.placement import only_host_of
 from ....cluster.look import Look
 from ....cluster.members.membership import held_by, missing_in, unseen_by, why_no_member
-from ....cluster.model import DECOMMISSIONED, ON_DUTY
 from ...session import Session
-from ...via_leader import write_through
 
-# Seconds if the task does not say; more than any measured start needed (docs/product.md 7).
+# Seconds if the task does not say.
 SYNC_TIMEOUT = 60.0
 CONNECTED_TIMEOUT = 20.0
 OUT_OF_SYNC_AFTER = 4.0  # seconds after which a ready node that is out of sync stays so
-DROPPED_AFTER = 10.0  # seconds after which a lost connection stays lost
 
 
 @dataclass
 class Arrival:
     """How a started node came up.
 
-    ``restart``: why only a restart helps: ``out_of_sync``, ``alone`` (it sees no other node),
-    ``unconnected`` (it does not see all that run), ``cut_off`` (the same, of a member that leaves)
-    or ``not_ready``. Else empty.
+    ``restart``: why it has not: ``out_of_sync``, ``alone`` (it sees no other node),
+    ``unconnected`` (it does not see all that run) or ``not_ready``. Else empty.
     """
 
     look: Look | None = None
@@ -44,58 +36,35 @@ class Arrival:
     restart: str = ""
 
     @property
-    def is_dropped(self) -> bool:
-        """Whether it had the connections that it lacks. Only that ends the wait for them early."""
-        return self.waited.met and self.restart == "unconnected"
-
-    @property
     def succeeded(self) -> bool:
         return self.waited.met and not self.restart
 
 
-def wait_for_sync(
-    session: Session,
-    node: str,
-    timeout: float,
-    among: Collection[str] = (),
-    patience: float | None = None,
-    unlisted: bool = False,
-    leaving: Collection[str] = (),
-) -> Arrival:
-    """Wait until ``node`` is a member in sync, or only a restart helps, or the time is over.
-
-    ``among``, ``unlisted``: see why_no_member. ``patience``: seconds for which a ready node may be
-    out of sync. ``leaving``: those of ``among`` that it connects to at once, or never.
-    """
-    is_activated, restart, stuck, apart = False, "", Lasting(), Lasting()
+def wait_for_sync(session: Session, node: str, timeout: float) -> Arrival:
+    """Wait until ``node`` is a member in sync, or stays out of sync, or the time is over."""
+    arrival = Arrival()
+    stuck = Lasting()
 
     def poll() -> Polled:
-        nonlocal is_activated, restart
         look = session.observe()
-        lacks = why_no_member(look, node, among, unlisted)
-        if lacks and not is_activated:  # a drained leader that returns quickly stays decommissioned
-            is_activated = put_on_duty(session, look, node)
-        is_stuck = session.dialect.HAS_LIFECYCLE and look.members[node].trouble == "out of sync"
-        unseen = set(unseen_by(look, node, among) if look.survives({node}) else ())
-        is_apart = apart.has_lasted(unseen, DROPPED_AFTER)
-        if stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER):
-            restart = "out_of_sync"
+        lacks = why_no_member(look, node)
+        trouble = look.members[node].trouble
+        if stuck.has_lasted(trouble == "out of sync", OUT_OF_SYNC_AFTER):
+            arrival.restart = "out_of_sync"
             return True, " ".join(lacks)
-        if is_apart and unseen.issubset(leaving):
-            restart = "cut_off"
-            return True, f"{node} does not connect to {', '.join(sorted(unseen))}, which leaves."
-        if is_apart and unseen <= session.ask(node, session.dialect.peers_since_start):
-            restart = "unconnected"
-            return True, "%s has lost its connections to %s." % (node, ", ".join(sorted(unseen)))
-        is_late = look.members[node].trouble == "not ready"
-        restart = "not_ready" if is_late else "unconnected" if unseen else ""
-        return not lacks, " ".join(lacks) or "%s is a member in sync." % node
+        is_apart = look.survives({node}) and unseen_by(look, node)
+        if trouble == "not ready":
+            arrival.restart = "not_ready"
+        else:
+            arrival.restart = "unconnected" if is_apart else ""
+        return not lacks, " ".join(lacks) or f"{node} is a member in sync."
 
     def purpose() -> str:
         return _next_stage(session.last, node)
 
-    waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
-    return Arrival(session.last, waited, restart)
+    arrival.waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
+    arrival.look = session.last
+    return arrival
 
 
 def _next_stage(look: Look, node: str) -> str:
@@ -152,20 +121,6 @@ def wait_until_gone(session: Session, node: str, timeout: float) -> Arrival:
     purpose = f"Waiting for the other members to notice that {node} has stopped."
     waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
     return Arrival(session.last, waited)
-
-
-def put_on_duty(session: Session, look: Look, node: str) -> bool:
-    """Put a decommissioned node back on duty if it is in sync. True if that was sent."""
-    states = [view.lifecycle.get(node) for view in look.answering if view.id in look.with_state]
-    if not (DECOMMISSIONED in states and node in look.with_state and look.members[node].ready):
-        return False
-
-    def is_on_duty() -> bool:
-        return session.ask(node, session.dialect.read_view).lifecycle.get(node) == ON_DUTY
-
-    why = "%s is decommissioned, and must be on duty" % node
-    write_through(session, session.dialect.activate(node), why, is_on_duty)
-    return True
 
 
 def node_result(look: Look | None, node: str, restart: str = "") -> Data:

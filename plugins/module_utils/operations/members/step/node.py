@@ -9,6 +9,8 @@ It may be a member in sync, connected to others, or gone.
 
 from __future__ import annotations
 
+from functools import partial
+
 from ....basics.errors import AetherError, Data, Options
 from ....cluster.members.plan import Step
 from ...history import with_history
@@ -19,11 +21,11 @@ from .arrival import (
     CONNECTED_TIMEOUT,
     SYNC_TIMEOUT,
     node_result,
-    put_on_duty,
     wait_for_peers,
     wait_for_sync,
     wait_until_gone,
 )
+from .node_change import NodeChange
 from .traffic import with_traffic
 from .trial import after_trial
 
@@ -38,7 +40,7 @@ ARGUMENT_SPEC: Data = {
     "earlier": {"type": "list", "elements": "str", "default": [], "aliases": ["peers"]},
     "service": {"type": "dict", "default": {}},
     "step": {"type": "dict", "default": {}},
-    "attempts": {"type": "int", "default": 8},
+    "attempts": {"type": "int", "default": 8},  # TEMPORARY
     "trial_seconds": {"type": "float", "default": 0.0},
     "check_path": {"type": "str"},
     "check_headers": {"type": "dict", "no_log": True},
@@ -50,7 +52,7 @@ FAILURES = {"present": "not_present", "absent": "still_present", "connected": "n
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``not_present``, ``out_of_sync``, ``still_present``, ``not_connected``,
+    """Raises AetherError: ``not_present``, ``still_present``, ``not_connected``,
     ``refused``, ``bad_start``, ``worse``, ``not_changed``, ``not_serving``.
     """
     node, state = params["name"], params["state"]
@@ -58,24 +60,13 @@ def run(params: Options, session: Session) -> Data:
     refuse_strangers(session, node, *params["earlier"])
     session.sought = node
     if state not in TIMEOUTS:
-
-        def change() -> Data:
-            changed = session.generation.members.change(after_trial(params, session), session)
-            if session.warnings:
-                changed["warnings"] = [*changed.get("warnings", ()), *session.warnings]
-            if not (session.check_mode or changed.get("falls_back") or changed.get("unfinished")):
-                StepLog(session.folder).note_done(Step.from_data(params["step"]))
-            return changed
-
+        change = partial(_change, params, session)
         return with_history(session, lambda: with_traffic(params, session, change))
     timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]
     if state == "connected":
         arrival = wait_for_peers(session, node, params["earlier"], timeout)
     elif state == "absent":
         arrival = wait_until_gone(session, node, timeout)
-    elif session.check_mode and put_on_duty(session, session.look(), node):
-        text = "%s would be put back on duty." % node
-        return common_result(session, None, msg=text, node={"id": node})
     else:
         arrival = wait_for_sync(session, node, timeout)
     look, waited, reason = arrival.look, arrival.waited, arrival.restart
@@ -84,8 +75,15 @@ def run(params: Options, session: Session) -> Data:
     if arrival.succeeded:
         return result
     kind, text = FAILURES[state], "After %.0f s: %s" % (waited.seconds, waited.last)
-    if reason and session.generation.members.worth_restarting([node]):
-        kind = "out_of_sync" if state == "present" else kind
-        text += " Restart %s when nothing writes to the cluster." % node
     missing = more.get("missing_in")
     raise AetherError(kind, text, result=result, node=node, reason=reason, missing_in=missing)
+
+
+def _change(params: Options, session: Session) -> Data:
+    """Start, restart or stop the node, and note that its step is done."""
+    changed = NodeChange(after_trial(params, session), session).run()
+    if session.warnings:
+        changed["warnings"] = list(session.warnings)
+    if not session.check_mode:
+        StepLog(session.folder).note_done(Step.from_data(params["step"]))
+    return changed

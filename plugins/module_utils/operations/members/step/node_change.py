@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""One step on 1.0.0-rc4: starts a founder or a joiner, or restarts or stops a member.
+"""Carries out one step: starts a founder or a joiner, or restarts or stops a member.
 
 * A member that runs passes the gate, is drained, and only then has its service changed.
 * A joiner's launcher chooses its id. Seats open before it starts, and close after a stop.
@@ -89,7 +89,7 @@ class NodeChange:
 
     def service(self, state: str) -> Data:
         """Return the options of _aether_service. The plan decides the release."""
-        release = {"release": self.step.release} if self.step.release else {}
+        release = {"release": self.step.start.release} if self.step.start.release else {}
         return {**self.params["service"], **release, "state": state}
 
     def predict(self) -> str:
@@ -145,19 +145,19 @@ class NodeChange:
     def found_cluster(self) -> str:
         """Start a founder. The last one waits for all: only then does the cluster form."""
         session, step = self.session, self.step
-        founders = {entry.partition(":")[0] for entry in step.entries}
+        founders = {entry.partition(":")[0] for entry in step.start.entries}
         former = ", ".join(sorted(set(self.observe().ids.values()) - founders))
         if former:
             why = f"{former} still runs, and must not meet the new cluster"
             raise self.process.refused([refusal("outdated_plan", why)])
-        if Seats(session.last).ids.get(self.name) != step.node_id:
-            identity = {"node_id": step.node_id, "peers": list(step.entries)}
+        if Seats(session.last).ids.get(self.name) != step.start.node_id:
+            identity = {"node_id": step.start.node_id, "peers": list(step.start.entries)}
             self.done = self.process.change_service(
                 {**self.service("restarted"), "identity": identity}
             )
             self.verify_or_stop()
-        if len(step.earlier) + 1 < max(len(step.peers), FOUNDERS):
-            return f"{self.name} runs as {step.node_id}, and waits for the others."
+        if len(step.start.earlier) + 1 < max(len(step.peers), FOUNDERS):
+            return f"{self.name} runs as {step.start.node_id}, and waits for the others."
         try:
             self.waited = settling.wait_for_seats(session, step.peers, len(founders), self.timeout)
         except AetherError as error:
@@ -177,7 +177,7 @@ class NodeChange:
 
     def verify(self) -> None:
         """Raise AetherError unless the node has started with the files that it was given."""
-        wanted = {**self.step.wanted, "release": self.step.release}
+        wanted = {**self.step.wanted, "release": self.step.start.release}
         start = self.done.get("start")
         if start is None:
             return
@@ -195,7 +195,7 @@ class NodeChange:
         seats = self.observe()
         # A growth takes no instance away, and need not wait for those that the autoscaler adds.
         grows = len(seats.voters) < step.seats
-        slices = () if grows else step.ran or list(active_counts(seats.look))
+        slices = () if grows else step.before.ran or list(active_counts(seats.look))
         if self.state == "started" and self.name in seats.seated and not step.seats:
             return f"{self.name} runs as {seats.seated[self.name]}."
         if not (step.count or seats.voters):
@@ -240,7 +240,7 @@ class NodeChange:
             self.session.say(finding.sentence)
 
     def try_out(self) -> None:
-        seconds = self.params["trial_seconds"] or self.step.trial
+        seconds = self.params["trial_seconds"] or self.step.start.trial
         if seconds and self.step.action == "restart":
             Canary(self.params, self.session).watch(seconds)
 
@@ -250,7 +250,11 @@ class NodeChange:
             seats = self.observe()
             if seats.wanted > len(seats.voters):
                 return self.close_seats(len(seats.voters))
-            if self.step.action == "restart" and self.step.has_new_files and "start" in self.done:
+            if (
+                self.step.action == "restart"
+                and self.step.start.has_new_files
+                and "start" in self.done
+            ):
                 return self.restore_files()
         except AetherError as error:
             return f" The rollback has failed, too: {error.message}"

@@ -53,7 +53,7 @@ def why_not_serving(
 
 
 def _lacks_quorum(readiness: Fields) -> bool:
-    """A node of rc4 stays ready without a majority, but serves no route (docs/product-rc4.md 8)."""
+    """A node stays ready without a majority, but serves no route (docs/product-rc4.md 8)."""
     states = {part.text("name"): part.text("status") for part in readiness.objects("components")}
     return states.get("quorum") == "DOWN"
 
@@ -61,7 +61,7 @@ def _lacks_quorum(readiness: Fields) -> bool:
 class RouteCheck:
     """Compares a member's routes with those of the others.
 
-    A node that is out of sync is ready, and answers 404 (docs/product.md 5).
+    A node that lacks a route is ready, and answers 404.
     """
 
     def __init__(self) -> None:
@@ -81,7 +81,7 @@ class RouteCheck:
         if tables:
             self._expected = expected_routes([set(table) for table in tables.values()])
         lacking = self._expected - own
-        if lacking and api.TOPOLOGY:  # it serves its own slices without listing them
+        if lacking:  # it serves its own slices without listing them
             latest = session.ask(node, api.member_routes)
             lacking = lacking.difference(latest.table, *latest.of_slices.values())
         self._own = own

@@ -4,7 +4,7 @@
 
 """Checks that a node runs with the configuration that it was given.
 
-The product also starts without parts of it (docs/product.md 1).
+Aether also starts without parts of it.
 """
 
 from __future__ import annotations
@@ -13,48 +13,24 @@ from collections.abc import Mapping
 from typing import Any
 
 from ....api.client import EndpointTrouble
-from ....api.deadlines import leave
 from ....basics.causes import explain
 from ....basics.errors import AetherError
 from ....basics.waiting import Polled
-from ....cluster.model import LOCKED, Trouble
 from ....host.config.startup import KEY_DEMANDED
-from ...session import SHORTEST_LOOK, Session
+from ...session import Session
 
 ANSWER_TIMEOUT = 10.0  # seconds; for a node that does not answer, only its journal counts
-LOCKED_AFTER = 3.0  # seconds; a handshake may break while the port opens
+GUARDED_PATH = "/api/v1/cluster/membership"  # a node with keys answers it to no stranger
 
 
 def is_api_open(session: Session, name: str) -> bool | None:
     """Whether the node lets a request without a key in. None if it does not answer."""
-    endpoint, guarded = session.endpoint_of(name), session.generation.node.GUARDED_PATH
-    path = guarded or session.dialect.STATUS
+    endpoint = session.endpoint_of(name)
     try:
-        status = session.client.probe(endpoint, "GET", path, headers={"X-API-Key": ""}).status
+        answer = session.client.probe(endpoint, "GET", GUARDED_PATH, headers={"X-API-Key": ""})
     except EndpointTrouble:
         return None
-    return status not in KEY_DEMANDED if guarded else status == 200
-
-
-def verify_access(session: Session, name: str) -> None:
-    """Raise AetherError if the started node refuses our key or certificate, or we refuse its own.
-
-    Another start with the same files would end in the same way.
-    """
-    endpoint = session.endpoint_of(name)
-    refusals: list[Trouble] = []
-
-    def poll() -> Polled:
-        leave(SHORTEST_LOOK)  # a last request that is cut short would hide the refusal
-        trouble = session.dialect.read_view(session.client, endpoint).trouble
-        if trouble is None or trouble.kind not in LOCKED:
-            return True, f"{name} does not refuse the playbooks."
-        refusals.append(trouble)
-        return False, trouble.text
-
-    if not session.wait(poll, LOCKED_AFTER).met:
-        message = f"{name} has started, but the playbooks have no access. {refusals[-1].text}"
-        raise AetherError(refusals[-1].kind, message, node=name)
+    return answer.status not in KEY_DEMANDED
 
 
 def verify_start(
@@ -79,7 +55,7 @@ def verify_start(
         nonlocal is_open
         trouble = dialect.read_view(session.client, endpoint).trouble
         answers = trouble is None or trouble.kind == "unauthorized"
-        if answers and has_keys and dialect.HAS_IDS:
+        if answers and has_keys:
             is_open = is_api_open(session, name)
             answers = is_open is not None
         return answers, "%s %s" % (name, "answers" if answers else "does not answer yet")

@@ -47,15 +47,15 @@ def application_of(params: Options) -> tuple[str, dict[str, str]]:
 
 def describe_trial(steps: Sequence[Step], hosts: Sequence[Host]) -> list[str]:
     """Say for the plan what the canary's trial checks. Empty without a trial."""
-    step = next((step for step in steps if step.trial), None)
+    step = next((step for step in steps if step.start.trial), None)
     if step is None:
         return []
     trial = (
-        f"The canary {step.untried or step.node} has a trial of {step.trial:g} s. It must stay in"
+        f"The canary {step.start.untried or step.node} has a trial of {step.start.trial:g} s. It must stay in"
         " sync and start its slices. Its heap and its answers to Aether's health check are compared"
         " with the other members'."
     )
-    if any(host.checks_application for host in hosts if host.id == step.node):
+    if any(host.settings.checks_application for host in hosts if host.id == step.node):
         return [trial, "The trial also compares its answers to aether_check_path."]
     return [trial, "The trial does not ask the application itself. Set aether_check_path for that."]
 
@@ -68,7 +68,6 @@ class Canary:
         self._member = params["name"]
         self._application = application_of(params)
         self._step = MemberStep.from_data(params["step"])
-        self._place: PlaceInBalancer | None = None  # once it is back in the balancer
 
     def watch(self, seconds: float) -> None:
         """Watch it under traffic. Raises AetherError: ``worse``, ``not_in_balancer``."""
@@ -77,14 +76,10 @@ class Canary:
         elif self._step.graceful:
             # Clients must not meet a fault that probes can find.
             try_out(self._session, self._member, 0.0, *self._application)
-            self._place = PlaceInBalancer(self._session, self._member, self._step.graceful)
-            self._place.remove_mark()
-            self._place.wait_for_traffic()
+            place = PlaceInBalancer(self._session, self._member, self._step.graceful)
+            place.remove_mark()
+            place.wait_for_traffic()
         try_out(self._session, self._member, seconds, *self._application)
-
-    def leave_balancer(self) -> None:
-        if self._place:
-            self._place.leave()
 
 
 def try_out(
@@ -162,18 +157,18 @@ def after_trial(params: Options, session: Session) -> Options:
     Returns the options of aether_node for the rest of the step.
     """
     step = MemberStep.from_data(params["step"])
-    if not step.untried or session.check_mode:
+    if not step.start.untried or session.check_mode:
         return params
     try:
-        try_out(session, step.untried, step.trial, *application_of(params))
+        try_out(session, step.start.untried, step.start.trial, *application_of(params))
     except AetherError as error:
         text = (
             " %s has the new Aether version from an earlier run, and keeps it. No other member was"
             " changed. To roll back, run upgrade -e aether_release=%s."
         )
-        error.message += text % (step.untried, step.former or "ID")
+        error.message += text % (step.start.untried, step.before.former or "ID")
         raise
-    return {**params, "step": replace(step, trial=0.0).as_data()}
+    return {**params, "step": replace(step, start=replace(step.start, trial=0.0)).as_data()}
 
 
 def _worse(node: str, why: str) -> AetherError:
