@@ -10,8 +10,8 @@ from ansible.errors import AnsibleActionFail
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.cluster.members.host import fields_in, read_hosts
-from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
-from ..plugin_utils.credentials.proof import certificate_problems
+from ..module_utils.cluster.members.plan import UNFINISHED
+from ..module_utils.saving.restart_journal import interrupted
 from ..plugin_utils.firewall.findings import lines_of_plan
 from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.facts import for_plan
@@ -34,9 +34,7 @@ class ActionModule(HostsAction):
         # A play with roles has no check of the inventory, and a JAR may have been downloaded since.
         if refusal := refusal_of_differences(inventory.nodes):
             raise AnsibleActionFail(refusal)
-        hosts = for_plan(inventory, check=True, change=arguments.get("change", ""))
-        problems = certificate_problems(self, inventory, arguments, hosts)
-        return [{**host, "certificate_problem": problems.get(host["host"], "")} for host in hosts]
+        return for_plan(inventory, check=True, change=arguments.get("change", ""))
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         prepared = super().prepared(arguments, inventory)

@@ -9,18 +9,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import Any
 
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.cluster.members.member_step import MemberStep
+from ..module_utils.cluster.members.plan import Step
 from ..module_utils.operations.session import Session
 from ..module_utils.run_operation import failure
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.operation_action import OperationAction
-from ..plugin_utils.plain import plain
 from ..plugin_utils.render.node_files import NodeFiles
-from ..plugin_utils.run.heartbeat import Heartbeat
 from ..plugin_utils.run.started_members import StartedMembers, in_sync
 from ..plugin_utils.run.turn import Turn
 
@@ -29,16 +27,6 @@ SECOND_OPINION = 3.0  # seconds
 
 
 class ActionModule(OperationAction):
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        """Renew the maintenance mark that this task will set, until _aether_balancer removes it."""
-        given = self._task.args.get("step")
-        step = MemberStep.from_data(plain(given) if isinstance(given, dict) else {})
-        if step.graceful and step.leaves_during_drain and not self._task.check_mode:
-            Heartbeat(RemoteHost(self, task_vars), step.graceful.mark).start()
-        result = super().run(tmp, task_vars)
-        # The role reads this key without a default, so that a misspelling is an error.
-        return {"falls_back": False, **result} if step.has_short_list else result
-
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         """Make the files as late as possible: patches may have changed the host's Java."""
         if "service" in arguments or not isinstance(arguments.get("step"), dict):
@@ -65,7 +53,7 @@ class ActionModule(OperationAction):
         """Hold the turn from check to sync. Only founders, or a joining pair, start together."""
         member = session.params["name"]
         state = session.params["state"]
-        step = MemberStep.from_data(session.params["step"])
+        step = Step.from_data(session.params["step"])
         waits_for_others = step.action == "form" or step.awaits_partner
         if state not in CHANGES or session.check_mode or waits_for_others:
             yield
@@ -105,8 +93,6 @@ def _prepare_stop(session: Session, member: str, turn: Turn, started: StartedMem
     if ailing:
         turn.let_pass(ailing)
     started.demand_before_stop(member)
-    # Without the lock, a keeper may restart its node while this task prepares the stop.
-    session.demanded = frozenset(in_sync(session.last) - {member})
 
 
 def _stays_out_of_sync(session: Session, member: str) -> bool:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from ..module_utils.basics.errors import Data
-from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.hosts.facts import for_preflight
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
@@ -25,15 +24,14 @@ class ActionModule(HostsAction):
             host["gets_filter"] = not is_wrong and value_of("aether_firewall", variables)
         if HostResults(inventory.here).plan():  # that has judged the credentials
             return hosts
-        problems = certificate_problems(self, inventory, arguments, hosts)
         can_be_asked = any(host["facts"] and host["facts"]["active"] for host in hosts)
         key_warning = overridden_key(inventory, options_of_environment(self).get("api_key"))
         for host in hosts:
             host["key_warning"] = key_warning
-            problem = problems.get(host["host"])
-            if not (problem or host["errors"] or can_be_asked):
-                generation = host["jar"].get("release", {}).get("generation", "")
-                problem = lockout(inventory, inventory.variables_of(host["host"]), generation)
-            if problem:
+            if host["errors"] or can_be_asked:
+                continue
+            if problem := lockout(
+                inventory, inventory.variables_of(host["host"]), "rc4"
+            ):  # TEMPORARY
                 host["errors"].append(problem)
         return hosts

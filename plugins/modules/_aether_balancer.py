@@ -33,10 +33,6 @@ options:
     description: The member has just joined, so no balancer may know it yet.
     type: bool
     default: false
-  required:
-    description: With O(new), fail if its balancers do not use the member. Otherwise only warn.
-    type: bool
-    default: true
   notes:
     description: With V(out), what the same visit writes first, as C(_aether_notes) takes it.
     type: list

@@ -9,27 +9,22 @@ DOCUMENTATION = r"""
 module: _aether_plan_info
 short_description: Private - plan a change of members in a safe order
 description:
-  - Finds an order of restarts, joins and stops in which every running member keeps its quorum, a network failure cannot split the cluster
-    for good, and new nodes get in sync at their first start. If there is none, it plans a size in between, or refuses.
-  - While the number of members changes, no order can rule out a short split. If the network fails then, both sides may commit different writes
-    until the nodes notice the failure, which takes 18 seconds or more.
+  - Members join and leave by two while the cluster runs, and restart one at a time under fresh ids.
+  - V(upgrade) and V(full_restart) bootstrap the cluster, with 3, 5, 7 or 9 members, and so does V(start) after a halt.
   - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_roll) carries out a host's step.
   - A refusal that often passes, such as a missing leader, is waited for up to 30 seconds.
-  - On Aether 1.0.0-rc4, members join and leave by two while the cluster runs, and restart under fresh ids. V(upgrade) and V(full_restart)
-    bootstrap the cluster, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.
 options:
   change:
     description:
       - V(start) - start members that are down, or form a cluster when no node runs.
-      - V(add) - new nodes of the inventory join, and every other member restarts with the new peer list.
+      - V(add) - new nodes of the inventory join.
       - V(remove) - the nodes in O(remove) leave.
       - V(replace) - a new host takes the place of O(replace).
       - V(restart) - every member restarts, with --limit only those.
-      - V(upgrade) - members that run another version than the inventory names restart.
+      - V(upgrade) - the cluster forms anew with the version that the inventory names.
       - V(full_restart) - every node stops, and those that stay bootstrap the cluster.
-      - V(adopt) - members that were installed by hand restart, as M(pragmatica.aether._aether_adopt_check) has found them.
     type: str
-    choices: [start, add, remove, replace, restart, upgrade, full_restart, adopt]
+    choices: [start, add, remove, replace, restart, upgrade, full_restart]
     required: true
   differing:
     description: Ids of members whose settings differ. V(restart) then restarts only these, and V(upgrade) these, too.
@@ -41,13 +36,6 @@ options:
     type: list
     elements: str
     default: []
-  new_node_first:
-    description:
-      - For O(change=add), let a new node start before any member restarts, if a slice runs on every member and members are drained.
-        No instance count has to be lowered then.
-      - That node has two steps, and the plan gets a fallback. Only the playbook C(add_node) can follow such a plan.
-    type: bool
-    default: false
   remove:
     description: Ids of the members that leave.
     type: list
@@ -55,10 +43,6 @@ options:
     default: []
   remove_dead:
     description: Allow to remove members whose hosts are unreachable.
-    type: bool
-    default: false
-  keep_lists:
-    description: Keep the peer lists of the remaining members.
     type: bool
     default: false
   purge:
@@ -107,18 +91,6 @@ options:
     description: For O(change=full_restart), refuse it if the cluster has its majority.
     type: bool
     default: false
-  allow_even:
-    description: Allow peer lists with an even number of nodes.
-    type: bool
-    default: false
-  allow_small:
-    description: Allow fewer than three members.
-    type: bool
-    default: false
-  allow_large:
-    description: Allow more than 15 members.
-    type: bool
-    default: false
   slice_instances:
     description: The value of C(aether_slice_instances).
     type: raw
@@ -146,7 +118,6 @@ options:
     default: fail
 extends_documentation_fragment:
   - pragmatica.aether.connection
-  - pragmatica.aether.open_routes
   - pragmatica.aether.hosts
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -5,8 +5,6 @@
 
 # The action plugin of this name runs the module's code on the controller. That code is in plugins/:
 #   ARGUMENT_SPEC and run()     module_utils/operations/members/step/drain.py
-#   the drain and its rollback  module_utils/generations/alpha/drains/drain.py
-#   the same on 1.0.0-rc4       module_utils/operations/members/step/draining.py
 #   one member at a time        action/aether_drain.py
 #   the connection options      module_utils/api/connection.py
 
@@ -17,126 +15,64 @@ module: aether_drain
 short_description: Drain a node, or put it back on duty
 version_added: 0.1.0
 description:
-  - Moves all slice instances from one member to the others, so that you can do maintenance on it.
-    Give the member in O(name). The task waits until the member runs no instance. Afterwards,
-    O(state=active) puts the member back on duty, so that it takes instances again.
-  - A member runs at most one instance of a slice. If a slice runs on every member, its instance has
-    nowhere to go, and you need O(make_room=true).
-  - The task refuses an unsafe drain. It then lists all reasons, each with the option that overrides
-    it. If a drain cannot be finished, the task undoes it, and fails with the reason for each slice.
-  - The drained node keeps running. B(On Aether 1.0.0-rc4, however, a drain ends the node's
-    process.) There, O(state=active) starts a new one.
+  - Takes one member out of service, so that you can do maintenance on it. The member leaves the load
+    balancer and finishes its requests. B(Then its process ends), and its slices start on other members.
+  - Afterwards, O(state=active) starts a new process, and waits until that is a member.
+  - The task refuses a drain if the cluster would lose its majority, or while a copy of an entity, a
+    stream or a durable topic is missing.
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
-  - The hosts of a play take turns, and that wait uses up no timeout. With C(poll=0) on several
-    hosts or in a loop, the task returns only when its job has ended, so that no two drains overlap.
-    C(ansible.builtin.async_status) reads the job's result as usual.
-  - A node is drained when it is decommissioned and has no slice instance in any member's view.
-  - With O(api=runbook), nothing shows whether a node without slices is drained. It gets the request
-    each time, and the task reports no change.
-  - Any restart puts a drained member back on duty. The playbook or the member's keeper then
-    restores the counts that O(make_room=true) has lowered.
-  - A drain that is cancelled by something else, such as a restart of the node, is started again
-    once.
-  - Before the first write, the task notes how to undo the drain, on the members' hosts and in
-    O(intent_path). The next run finishes or undoes an interrupted drain, also on another
-    controller, and reports that in RV(abandoned). For the hosts it needs the inventory, ssh and
-    root, and must run on the controller.
-  - On Aether 1.0.0-rc4, the task also changes the member's service. So it needs the member's host
-    in the inventory and root there, and must run on the controller, without C(async).
-  - On that version, the task is refused while a copy of an entity, a stream or a durable topic is
-    missing. The slices start elsewhere only after the node has ended. O(make_room), O(timeout) and
-    V(settled) have no effect, and O(allow) overrides only V(only_instance) and V(unhealthy).
+  - The task also changes the member's service. So it needs the member's host in the inventory and
+    root there, and must run on the controller, without C(async).
+  - The hosts of a play take turns, so that no two drains overlap.
 options:
   name:
-    description: The id of the node, usually its host's name. Required unless O(state=settled).
+    description: The name of the member, usually that of its host. Required unless O(state=settled).
     type: str
   state:
     description:
-      - V(drained) moves every slice instance to another node.
-      - V(active) puts the node back on duty, even during a drain. It also restores the instance
-        counts that O(make_room) has lowered.
-      - V(settled) only cleans up. It finishes or undoes the interrupted drains of all nodes. Nodes
-        that were drained with O(hold=true) stay drained. If the cluster has no majority or no
-        leader, it does nothing, and does not fail.
+      - V(drained) drains the member, which ends its process.
+      - V(active) starts the member again, unless it is on duty.
+      - V(settled) does nothing, because an interrupted drain leaves nothing to undo.
     type: str
     choices: [drained, active, settled]
     default: drained
   make_room:
-    description:
-      - If a slice has an instance on every node on duty, lower its count by one while the node is
-        drained. The count never goes below the slice's minimum.
-      - If a drain gets stuck because no other node can take an instance, the task cancels it and
-        starts it again, once.
-      - O(state=active) restores the count. The task also restores it if the drain fails.
+    description: Has no effect, because a drain needs no free member.
     type: bool
     default: false
   allow:
     description:
       - Drain in spite of these refusals. A refused task lists their codes in
         RV(ignore:failure.refusals).
-      - V(majority) means that the other members would have no majority.
-      - V(only_instance) means that the node runs the only active instance of a slice, or that
-        making room needs a second instance of a slice that has one, to keep its routes.
-      - V(deployment) means that a deployment is in progress.
-      - V(unhealthy) means that not every member is healthy.
-      - V(unsettled) means that a slice on the node does not have its wanted number of active
-        instances.
-      - V(no_room) means that no other node can take an instance. You can override this only with
-        O(api=runbook), because with the other APIs such a drain never ends.
-      - V(lost_routes) means that making room could make the routes of a slice unreachable for some
-        seconds, or on the drained node until it is back on duty. A slice with one instance may then
-        run twice. This is only a warning while slices have extra instances that a playbook has left
-        behind.
+      - V(only_instance) means that the member runs the only active instance of a slice.
+      - V(unhealthy) means that another member is not healthy.
+      - The other choices have no effect.
     type: list
     elements: str
     choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room, lost_routes]
     default: []
   hold:
     description:
-      - Whether the node is meant to stay drained until you put it back on duty.
-      - Use V(false) if the drain is only one step of a play that puts the node back on duty later.
-        If that play is interrupted, the next drain then puts the node back on duty.
-      - On 1.0.0-rc4, V(true) keeps the node stopped, even over a reboot. With V(false), it starts
-        again by itself after 200 s, and the leader keeps running until you restart it.
+      - V(true) keeps the node stopped until O(state=active), even over a reboot.
+      - Use V(false) if your next task restarts the service. Otherwise the node starts again by itself
+        after 200 s. The leader keeps running until you restart it.
     type: bool
     default: true
   timeout:
-    description:
-      - Seconds to wait at each stage. The default is 30. With O(state=drained), it is 5 more for
-        each slice on the node.
+    description: Has no effect. Each wait has its own limit.
     type: float
-  intent_path:
-    description:
-      - The directory in which the task records how to undo each drain, on the machine where the
-        task runs. The task creates it if it is missing. Only its owner can read it.
-      - The default is C(pragmatica.aether) in E(XDG_STATE_HOME), or else in C(~/.local/state).
-    type: path
-  intents:
-    description:
-      - Copies of the result RV(intent) that you have stored yourself, for a controller that loses
-        its files. If O(intent_path) has a record for the same node, the task uses that one.
-      - When RV(intent) is null, nothing is left to undo for the node, and you can delete your copy.
-    type: list
-    elements: dict
-    default: []
-attributes:
-  diff_mode:
-    support: full
-    description: Shows the node's state, its slices, and the wanted number of instances of each.
 seealso:
   - module: pragmatica.aether.aether_node
-    description: Restart or stop the member after the drain.
+    description: Drain and restart a member in one task.
   - module: pragmatica.aether.aether_blueprint
-    description: Scale a slice, so that a drain has room.
+    description: Give a slice a second instance before a drain.
   - module: pragmatica.aether.aether_info
     description: See which slices run on which members.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-  - pragmatica.aether.runbook
-  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -144,20 +80,11 @@ EXAMPLES = r"""
 - name: Drain n3 for maintenance
   pragmatica.aether.aether_drain:
     name: n3
-    make_room: true
-
-- name: Check that the cluster survives losing n3, before aether_node stops it
-  pragmatica.aether.aether_quorum_check:
-    without: [n3]
 
 - name: Put n3 back on duty
   pragmatica.aether.aether_drain:
     name: n3
     state: active
-
-- name: Finish or undo interrupted drains
-  pragmatica.aether.aether_drain:
-    state: settled
 """
 
 RETURN = r"""
@@ -171,7 +98,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -193,49 +120,31 @@ waited:
   type: dict
 failure:
   description:
-    - For branching on a failure, C(kind) and what belongs to it; C(refusals) with C(code),
-      C(sentence) and C(option); C(undone), whether the drain was undone.
-    - C(kind) is C(refused), C(not_drained), C(called_off), C(not_active), C(not_settled),
-      C(write_failed), C(cannot), C(intent), C(busy), C(bad_input), C(routes_at_risk) or
-      C(lost_routes).
+    - For branching on a failure, C(kind) and what belongs to it, such as C(refusals) with C(code),
+      C(sentence) and C(option).
+    - C(kind) is C(refused), C(bad_input), C(busy), C(not_changed), C(not_present), C(still_present),
+      or the code of a copy that is missing or damaged.
   returned: on failure
   type: dict
-  sample: {kind: refused, node: n3, refusals: [{code: no_room, option: "make_room: true", sentence:
-    No other node on duty is free to take it.}]}
+  sample:
+    kind: refused
+    node: n3
+    refusals:
+      - code: only_instance
+        option: "allow: [only_instance]"
+        sentence: n3 runs the only active instance of org.example:cart:1.0.0.
 drain:
   description:
-    - C(node) and its lifecycle C(state); C(left), the slices that are still on the node, each with
-      the reason in C(hold) and C(sentence).
-    - C(made_room), the numbers of instances that this task has lowered; C(restore), those to
-      restore later; C(started_again), how often the drain was started again.
-  returned: when the members were asked
+    - C(node), and its C(state) if it runs.
+    - C(left), C(made_room) and C(restore) are always empty, and C(started_again) is 0.
+  returned: on success
   type: dict
-  sample:
-    node: n3
-    state: DECOMMISSIONED
-    left: []
-    made_room: {"org.example:cart:1.0.0": {from: 3, to: 2}}
-    restore: {"org.example:cart:1.0.0": {from: 3, to: 2}}
-    started_again: 0
+  sample: {node: n3, state: ON_DUTY, left: [], made_room: {}, restore: {}, started_again: 0}
 abandoned:
-  description: Interrupted drains, and what the task did about them, as sentences.
-  returned: when the members were asked
+  description: Always empty.
+  returned: on success
   type: list
   elements: str
-  sample: ["The drain of n2 was interrupted (since 2026-01-31T12:00:00Z). n2 is back on duty."]
-intent:
-  description: How to undo the drain after an interruption, as written to O(intent_path). Null if
-    nothing is left to undo.
-  returned: when the members were asked
-  type: dict
-  sample:
-    node: n3
-    phase: drained
-    hold: true
-    since: "2026-01-31T12:00:00Z"
-    owner: operator@controller
-    endpoints: ["http://10.0.0.1:8080", "http://10.0.0.2:8080", "http://10.0.0.3:8080"]
-    restore: {"org.example:cart:1.0.0": {from: 3, to: 2}}
 """
 
 from ..module_utils.operations.members.step import drain

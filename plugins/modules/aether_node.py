@@ -5,7 +5,7 @@
 
 # The action plugin of this name runs the module's code on the controller. That code is in plugins/:
 #   ARGUMENT_SPEC and run()     module_utils/operations/members/step/node.py
-#   starts and stops            module_utils/generations/*/node_change.py
+#   starts and stops            module_utils/operations/members/step/node_change.py
 #   one member at a time        action/aether_node.py
 #   the connection options      module_utils/api/connection.py
 
@@ -24,32 +24,28 @@ description:
     sync.
   - Only one member changes at a time, even in a play without C(serial), so you can use the task as
     a handler. If a member does not come back, no other member is stopped.
-  - To move the slices away before the stop, use M(pragmatica.aether.aether_drain). To add or remove
-    members, use the playbooks C(add_node) and C(remove_node).
+  - To add or remove members, use the playbooks C(add_node) and C(remove_node).
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
-  - A node can report that it is ready although it lacks the cluster's state. The task restarts such
-    a node, up to O(attempts) times.
-  - If a member does not get in sync with a new configuration or Aether version, the task restores
-    the previous one. If a new node does not get in sync, the task stops it again.
-  - On Aether 1.0.0-rc4, the task also checks the copies of entities, streams and durable topics
-    before a stop, and drains the node. A stopped node stays stopped, even over a reboot. A started
-    node gets a fresh id from its launcher, and the task waits for its seat, the slices and the
-    copies. If a copy is damaged, the task restarts the member that has it.
+  - Before a stop, the task also checks the copies of entities, streams and durable topics, and
+    drains the node. A stopped node stays stopped, even over a reboot.
+  - A started node gets a fresh id from its launcher, and the task waits for its seat, the slices and
+    the copies. If a copy is damaged, the task restarts the member that has it.
+  - If a member does not return with a new configuration, the task restores the previous one. If a
+    new node gets no seat, the task stops it again.
 options:
   name:
     description: >-
-      The id of the node, which is usually C(inventory_hostname). On 1.0.0-rc4, give the member's
-      permanent name, such as V(n3), and not the id of its process, such as V(n3-7).
+      The name of the member, which is usually C(inventory_hostname). Give V(n3), and not the id of
+      its process, such as V(n3-7).
     type: str
     required: true
   state:
     description:
       - V(restarted), V(started) and V(stopped) change the node on the task's host. They need
         C(become), and cannot be used with C(async) or C(delegate_to).
-      - V(present) waits until the node is a member in sync. B(This can write to the cluster),
-        because the task puts a decommissioned node back on duty.
+      - V(present) waits until the node is a member in sync.
       - V(absent) waits until no member sees the node any more. At least one member must answer.
       - V(connected) is for a cluster that is forming. It waits until the node is connected to as
         many members as O(earlier) names.
@@ -60,8 +56,8 @@ options:
     description:
       - Seconds to wait after each start, or until O(state) is reached. The time that the task
         spends waiting for other members counts neither here nor for the task keyword C(timeout).
-      - The default is 60 for a member to get in sync, 30 for V(absent), and 20 for V(connected). On
-        1.0.0-rc4, a started node has at least 150 seconds to become a member.
+      - The default is 60 for a member to get in sync, 30 for V(absent), and 20 for V(connected).
+        A started node has at least 150 seconds to become a member.
     type: float
   earlier:
     description: For O(state=connected), the members that were started before.
@@ -79,11 +75,6 @@ options:
       Without one the node keeps its peer list.
     type: dict
     default: {}
-  attempts:
-    description: >-
-      How many times to restart a node that comes up out of sync. This has no effect on 1.0.0-rc4.
-    type: int
-    default: 8
   trial_seconds:
     description:
       - After a restart, watch the member as a canary for this many seconds, and compare it with the
@@ -110,7 +101,7 @@ attributes:
     description: Shows what changes in the files of the node. Files with secrets are left out.
 seealso:
   - module: pragmatica.aether.aether_drain
-    description: Move the slices away from a member before you stop it.
+    description: Take a member out of service for maintenance.
   - module: pragmatica.aether.aether_quorum_check
     description: Check that the cluster would survive the loss of a member, without stopping it.
   - module: pragmatica.aether.aether_info
@@ -118,8 +109,6 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-  - pragmatica.aether.runbook
-  - pragmatica.aether.repeated_writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -132,7 +121,7 @@ EXAMPLES = r"""
   become: true
   when: inventory_hostname == 'n2'
 
-- name: Stop n3 after aether_drain has moved its slices
+- name: Drain and stop n3
   pragmatica.aether.aether_node:
     name: n3
     state: stopped
@@ -167,7 +156,7 @@ endpoints:
   type: list
   elements: str
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, V(rc4).
   returned: when a member was asked
   type: str
 cluster:
@@ -198,7 +187,7 @@ node:
   type: dict
   sample: {id: n4, state: ON_DUTY, healthy: true, in_sync: true}
 restart_reason:
-  description: Why only a restart helps, one of C(out_of_sync), C(alone), C(unconnected) and C(not_ready); else empty.
+  description: Why the wait has failed, one of C(out_of_sync), C(alone), C(unconnected) and C(not_ready); else empty.
   returned: when the node was waited for
   type: str
 missing_in:
@@ -233,11 +222,6 @@ seconds:
   description: How long it took, all starts included.
   returned: when it was started, restarted or stopped
   type: float
-unfinished:
-  description: The member has stopped for a reboot, and a second task of its O(step) starts it.
-  returned: in the playbook C(rolling_reboot)
-  type: bool
-  version_added: 0.6.0
 probes:
   description: How many C(requests) to O(check_path) the other members got meanwhile, and how many C(failed).
   returned: with O(check_path), when it was started, restarted or stopped

@@ -18,10 +18,6 @@ options:
     type: list
     elements: dict
     default: []
-  allow_even:
-    description: Accept an even number of members.
-    type: bool
-    default: false
   leaving:
     description: Ids of members that leave the cluster, and are not counted.
     type: list

@@ -22,16 +22,15 @@ description:
   - The task asks every member, and does not rely on Aether's own health flag. A member is healthy
     if it is ready, is connected to the majority of its own peer list, has the cluster's state, and
     follows the leader. RV(quorum) has a code and a sentence for each problem.
-  - The task changes nothing, unless you set O(settle_timeout).
+  - The task changes nothing.
   - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
-  - On Aether 1.0.0-rc4, the cluster has a fixed list of seats for its members. The majority is
-    counted over all seats, including those of dead members, and a process without a seat does not
-    count.
-  - On Aether 1.0.0-rc4, O(require=complete) and O(without) also demand that each partition of
-    entities, streams and durable topics has all its copies. O(without) may name a member whose own
-    copy is bad, if the other copies are good. RV(restart) names members with a damaged copy.
+  - The cluster has a fixed list of seats for its members. The majority is counted over all seats,
+    including those of dead members, and a process without a seat does not count.
+  - O(require=complete) and O(without) also demand that each partition of entities, streams and
+    durable topics has all its copies. O(without) may name a member whose own copy is bad, if the
+    other copies are good. RV(ignore:failure.restart) names members with a damaged copy.
 options:
   require:
     description:
@@ -69,12 +68,6 @@ options:
     description:
       - When the requirement is met, wait up to this many seconds until every slice has all its
         instances. The task does not fail if an instance is still missing.
-      - B(With this option, the task can write to the cluster), except in check mode. If Aether has
-        given up starting a missing instance, the task applies its blueprint again. It then reports
-        a change, and lists the writes in RV(actions).
-      - If an instance is still missing after that, the task tests whether the cluster accepts
-        writes at all. For that it deletes the threshold C(aether.none), which changes nothing
-        because no such threshold exists.
     type: float
     default: 0.0
     version_added: 0.4.0
@@ -86,7 +79,6 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-  - pragmatica.aether.runbook
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -104,7 +96,7 @@ EXAMPLES = r"""
     timeout: 60
     stable_for: 3
 
-- name: Wait for the slices after a node was added or removed, and start missing instances
+- name: Wait for the slices after a node was added or removed
   pragmatica.aether.aether_quorum_check:
     require: complete
     settle_timeout: 60
@@ -122,7 +114,7 @@ endpoints:
   elements: str
   sample: [n1=http://10.0.0.1:8080]
 api:
-  description: The dialect that the members speak.
+  description: The API of the members, V(rc4).
   returned: when a member was asked
   type: str
 lists:
@@ -131,7 +123,7 @@ lists:
   type: dict
   sample: {n1: [n1, n2, n3]}
 restart:
-  description: With O(settle_timeout), members that only a restart helps. On failure they are in RV(failure).
+  description: Always empty. Members that only a restart helps make the task fail, and are in RV(failure).
   returned: when the requirement is met
   type: list
   elements: str
@@ -179,9 +171,9 @@ actions:
   elements: dict
   sample:
     - method: POST
-      path: /api/blueprint
+      path: /api/v1/cluster/scale
       node: n1
-      why: org.example:cart:1.0.0 had 2 of 3 instances.
+      why: the cluster is to have 5 members
       sent: true
 waited:
   description: How long the task waited in C(seconds), and how often it asked (C(polls)).

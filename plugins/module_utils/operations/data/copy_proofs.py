@@ -13,7 +13,7 @@ from contextvars import copy_context
 from dataclasses import replace
 
 from ...cluster.data.copies import AT_RISK, DAMAGED, Copies, Copy, Partition
-from ...host.installed.booting import ask_at_once
+from ...host.system.threads import ask_at_once
 from ..session import Session
 
 PATIENCE = 20.0  # seconds for the visits

@@ -32,15 +32,9 @@ VARIABLES = {"accept": "aether_preflight_accept"}
 
 def run(params: Options, connect: type[Session]) -> Data:
     """Raises AetherError (``preflight``) with all findings at once."""
-    hosts, retired = params["hosts"], len(params["retired"] or ())
-    findings = check_hosts(
-        hosts,
-        params["allow_even"],
-        params["leaving"],
-        params["accept"],
-        retired,
-        _access(params, connect),
-    )
+    hosts = params["hosts"]
+    access = _access(params, connect)
+    findings = check_hosts(hosts, leaving=params["leaving"], accept=params["accept"], access=access)
     errors = sorted({finding.code for finding in findings if finding.level == ERROR})
     shown = list(lines(findings))
     title = "Not ready, no changes were made." if errors else "Ready: %d hosts." % len(hosts)

@@ -28,7 +28,7 @@ def moved_members(hosts: Sequence[Host]) -> list[str]:
 
 
 def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
-    """Map the members that have moved to the ADDRESS:PORT at which a running node looks for them."""
+    """Map each member with a new address to the one at which a running node looks for it."""
     if not host.state.active:
         return {}
     return dict(former_entries(host, hosts))

@@ -15,9 +15,7 @@ from ...session import Session
 from ..step.health_checks import HealthChecks
 
 PARTITIONS_MOVE = "Writes to entities, streams and topics can fail while their partitions move."
-SWITCHED_OFF = (
-    "Requests can fail while a member stops. To avoid that, remove aether_graceful: false."
-)
+SWITCHED_OFF = "Requests can fail while a member stops. To avoid that, set aether_graceful: true."
 NO_KEEPERS = "Without keepers there is no /ready for load balancers. Use keepers, or hooks."
 
 

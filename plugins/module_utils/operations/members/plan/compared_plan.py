@@ -26,14 +26,12 @@ ENDED_BY_ANY_PLAN = ("not_ours", "missing_jar", "keeper_disabled")
 class Drift(NamedTuple):
     """``copies``: sentences about JARs that the play copies. ``remaining``: about what it leaves.
 
-    ``moved``: the members whose previous address stays in a peer list. ``applied``: sentences
-    about the settings that the steps change.
+    ``applied``: sentences about the settings that the steps change.
     """
 
     refusals: list[Finding]
     copies: list[str]
     remaining: list[str]
-    moved: list[str]
     applied: list[str]
 
 
@@ -90,11 +88,10 @@ def drift(
         refusals += found.lost_jars
     else:
         notes += [_note(finding) for finding in found.lost_jars]
-    is_moved = any(finding.code.startswith("former_address") for finding in left)
     applied = _applied(found.findings, [host for host in hosts if host.id in starts])
     disabled = [f for f in found.findings if f.code == "keeper_disabled" and f.node not in leaving]
     applied += [f"{finding.sentence} This playbook enables it." for finding in merged(disabled)]
-    return Drift(refusals, copies, notes, list(found.moved if is_moved else ()), applied)
+    return Drift(refusals, copies, notes, applied)
 
 
 def _applied(findings: Sequence[Finding], starting: Sequence[Host]) -> list[str]:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from ....basics.errors import Data
 from ....basics.findings import Finding, about
-from ....basics.release import Release, refusal
+from ....basics.release import ALPHA, Release, refusal
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Step
 
@@ -30,7 +30,9 @@ def april_builds(hosts: Sequence[Host]) -> list[Finding]:
             "would get": host.settings.wanted_jar,
         }
         releases = {verb: Release(**data) for verb, data in jars.items() if data}
-        sentences = [refusal(verb, one) for verb, one in releases.items() if one.is_april]
+        sentences = [
+            refusal(verb, one) for verb, one in releases.items() if one.generation == ALPHA
+        ]
         refusals += [about(host.id, "release", text, node=host.id) for text in sentences[:1]]
     return refusals
 

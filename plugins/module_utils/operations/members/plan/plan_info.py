@@ -146,7 +146,6 @@ def run(params: Options, session: Session) -> Data:
         "lost": " ".join(lost),
         "previous_release": previous_release(want.change, hosts, steps),
         "copies_jars": bool(drifted.copies),
-        "moved": drifted.moved,
         "slice_instances": params["slice_instances"] if rule else None,
         "counts_last": counts.last,
     }
@@ -179,7 +178,7 @@ def _stays_stopped(session: Session, want: Want, hosts: Sequence[Host]) -> Data:
         raise refused([Finding("standby", sentence)])
     look = session.look()
     data = _as_data(session, want, Plan(want.change, story=(sentence,)), look, hosts, "")
-    data.update(remaining=[], copies_jars=False, moved=[], previous_release="")
+    data.update(remaining=[], copies_jars=False, previous_release="")
     data.update(slice_instances=None, counts_last={})
     return common_result(session, look, plan=data, slices={}, msg=sentence)
 

@@ -23,12 +23,8 @@ def is_rollback(change: str, hosts: Sequence[Host]) -> bool:
     """
     is_earlier = []
     for host in hosts:
-        newest_first = host.state.releases
-        builds = [
-            name
-            for name in newest_first
-            if name in (host.state.release, host.settings.wanted_release)
-        ]
+        both = (host.state.release, host.settings.wanted_release)
+        builds = [name for name in host.state.releases if name in both]  # the newest first
         if len(builds) == 2:
             is_earlier.append(builds[-1] == host.settings.wanted_release)
     if change != "upgrade" or not any(is_earlier):

@@ -23,7 +23,6 @@ from ....cluster.remedies import command_for
 from ...session import Session
 from ...status.attention import by_play, with_plays
 from ...status.member_advice import of_members
-from .addresses import former_addresses
 from .hosts import left_out_by_limit
 from .hung_nodes import with_causes
 from .identities import identity_of, misleading_codes, wrong_identities
@@ -79,7 +78,8 @@ def _with_command(refusal: Finding, start: str) -> Finding:
 def hosts_for_ids(look: Look, want: Want, hosts: Sequence[Host]) -> list[Finding]:
     """Refuse options that name a member by its host. A new host may be named like an old id."""
     listed = {peer.partition(":")[0] for host in hosts for peer in host.state.peers}
-    known_ids = {*look.ids, *look.absent, *listed, *(host.services.installed_id for host in hosts)}
+    installed = {host.services.installed_id for host in hosts}
+    known_ids = {*look.ids, *look.absent, *listed, *installed}
     # Where the unit has another id, that of the inventory may be the mistake.
     certain = [host for host in hosts if host.host and not identity_of(host).differs]
     id_of = {host.host: host.id for host in certain if host.host not in known_ids}
@@ -141,8 +141,7 @@ def _with_advice(
 
 def _findings_of_status(look: Look, hosts: Sequence[Host]) -> list[Finding]:
     """Return what it says of the members."""
-    moved = sorted({node for host in hosts for node in former_addresses(host, hosts)})
-    look = with_causes(replace(look, moved=moved), hosts, {})
+    look = with_causes(look, hosts, {})
     hosts_up = {*left_out_by_limit(hosts), *(host.id for host in hosts if host.state.current_jar)}
     return with_plays(of_members(look, hosts_up))
 

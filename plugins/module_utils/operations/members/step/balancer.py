@@ -43,7 +43,7 @@ def run(params: Options, session: Session) -> Data:
         return {"changed": True}
     changed = place.remove_mark()
     if params["wait"] and params["new"]:
-        place.wait_for_first_traffic(params["required"])
+        place.wait_for_first_traffic()
     elif params["wait"]:
         place.wait_for_traffic()
     return {"changed": changed}
@@ -191,7 +191,7 @@ class PlaceInBalancer:
             if self._require_traffic({self._member: list(expected.values())}, outcome):
                 self._session.say(f"{self._member} is back in the load balancer.")
 
-    def wait_for_first_traffic(self, is_required: bool) -> None:
+    def wait_for_first_traffic(self) -> None:
         """The same for a new member, which people may also add to their balancer afterwards."""
         if not self._health_checks.keeper_port:
             return
@@ -202,18 +202,8 @@ class PlaceInBalancer:
                 " Its instances add capacity once it gets traffic."
             )
             return
-        expected = {self._member: balancers}
-        if is_required:
-            if not self._require_traffic(expected, "No further member is changed."):
-                return
-        elif not (waited := self._health_checks.wait_until_admitted(expected)).met:
-            sentence = (
-                f"{self._member} was not in the load balancer before the next member left it."
-                f" {waited.last} Check that it gets traffic after this run."
-            )
-            self._warn(sentence)
-            return
-        self._session.say(f"{self._member} is in the load balancer.")
+        if self._require_traffic({self._member: balancers}, "No further member is changed."):
+            self._session.say(f"{self._member} is in the load balancer.")
 
     def _require_traffic(self, expected: Mapping[str, list[Balancer]], outcome: str) -> bool:
         """Wait until the balancers use these members. False if a guessed one does not."""

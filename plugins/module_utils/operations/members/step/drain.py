@@ -145,6 +145,4 @@ def _result(session: Session, name: str, text: str, changed: bool) -> Data:
     state = look.members[name].state if look and name in look.members else None
     drain: Data = {"node": name, "state": state, "left": [], "made_room": {}, "restore": {}}
     drain["started_again"] = 0
-    return common_result(
-        session, look, msg=text, changed=changed, drain=drain, abandoned=[], intent=None
-    )
+    return common_result(session, look, msg=text, changed=changed, drain=drain, abandoned=[])

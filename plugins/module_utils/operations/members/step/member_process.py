@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
 
-from ....api.management.rc4_api import rc4
+from ....api.management.api import API
 from ....basics.causes import explain, in_words
 from ....basics.errors import AetherError, Data
 from ....basics.findings import Finding
@@ -111,7 +111,7 @@ class MemberProcess:
             return not self.answers, f"{node_id} finishes its requests."
 
         try:
-            write_through(session, rc4.drain(node_id), f"drain {self.name}", lambda: has_ended()[0])
+            write_through(session, API.drain(node_id), f"drain {self.name}", lambda: has_ended()[0])
         except AetherError as error:
             session.say(f"{node_id} stops without a drain. {error.message}")
         else:
@@ -129,7 +129,7 @@ class MemberProcess:
             return
 
         def poll() -> Polled:
-            return ask(session, rc4.is_drainable, node_id), f"Waiting until {node_id} can drain."
+            return ask(session, API.is_drainable, node_id), f"Waiting until {node_id} can drain."
 
         with suppress(AetherError):  # then it stops without a drain
             session.wait(poll, DRAINABLE_TIMEOUT, longest_pause=SOON)

@@ -19,6 +19,7 @@ from ....basics.waiting import Waited
 from ....cluster.applications.placement import active_counts
 from ....cluster.members.launch_rules import FOUNDERS
 from ....cluster.members.member_step import MemberStep
+from ....cluster.members.plan import Step
 from ....cluster.members.refusals import found
 from ....cluster.members.seats import Seats
 from ....cluster.members.step_refusals import refusal
@@ -46,7 +47,8 @@ class NodeChange:
         self.params = params
         self.session = session
         self.name = params["name"]
-        self.step = replace(MemberStep.from_data(params["step"]), node=self.name)
+        self.step = replace(Step.from_data(params["step"]), node=self.name)
+        self.member_step = MemberStep.from_data({**params["step"], "node": self.name})
         self.process = MemberProcess(session, self.name, self.step.peers if self.step.count else ())
         self.timeout = max(params["timeout"] or 0.0, settling.SEAT_TIMEOUT)
         self.waited = Waited()
@@ -55,9 +57,9 @@ class NodeChange:
     def run(self) -> Data:
         session, step = self.session, self.step
         began = time.monotonic()
-        if step.lost:
+        if self.member_step.lost:
             text = "%s failed or is unreachable. No further host is changed."
-            raise AetherError("lost_host", text % ", ".join(step.lost))
+            raise AetherError("lost_host", text % ", ".join(self.member_step.lost))
         if step.seats and step.action in ("restart", "stop") and not session.check_mode:
             self.process.wait_for_majority()
         if session.check_mode:
@@ -69,7 +71,7 @@ class NodeChange:
         else:
             text = self.start()
         if step.count:
-            session.say(step.numbered(text, is_done=not session.check_mode))
+            session.say(self.member_step.numbered(text, is_done=not session.check_mode))
         look = session.last if session.last.views else None
         return common_result(
             session,
@@ -177,7 +179,7 @@ class NodeChange:
 
     def verify(self) -> None:
         """Raise AetherError unless the node has started with the files that it was given."""
-        wanted = {**self.step.wanted, "release": self.step.start.release}
+        wanted = {**self.member_step.wanted, "release": self.step.start.release}
         start = self.done.get("start")
         if start is None:
             return

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 
 from ....api.client import Client, Endpoint, EndpointTrouble
-from ....api.management.rc4_api import rc4
+from ....api.management.api import API
 from ....api.reading import read
 from ....basics.causes import in_words
 from ....basics.errors import AetherError
@@ -42,7 +42,7 @@ def _of_node(session: Session, name: str) -> Finding:
 
 def _read_failing_components(client: Client, endpoint: Endpoint) -> dict[str, str]:
     """Map each component that is down to the node's reason."""
-    answer = read(client, endpoint, rc4.HEALTH, accept=(200, 503))
+    answer = read(client, endpoint, API.HEALTH, accept=(200, 503))
     return {
         component.sentence("name"): component.sentence("detail")
         for component in answer.objects("components")

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ....api.management.rc4_api import rc4
+from ....api.management.api import API
 from ....basics.errors import AetherError
 from ....basics.waiting import SOON, Polled
 from ....cluster.members.seats import Seats
@@ -32,7 +32,7 @@ def resize(session: Session, count: int) -> None:
     """Ask for so many seats. Aether changes its voters once enough nodes are ready."""
     if wait_for_leader(session).wanted == count:
         return
-    request = rc4.resize(count, ask(session, rc4.config_version))
+    request = API.resize(count, ask(session, API.config_version))
 
     def is_wanted() -> bool:
         return Seats(session.observe()).wanted == count
@@ -49,7 +49,7 @@ def disable_auto_heal(session: Session) -> None:
     wait_for_leader(session)
 
     def is_disabled() -> bool:
-        return not ask(session, rc4.heals_itself)
+        return not ask(session, API.heals_itself)
 
     if not is_disabled():
-        write_through(session, rc4.disable_auto_heal(), "the hosts start the nodes", is_disabled)
+        write_through(session, API.disable_auto_heal(), "the hosts start the nodes", is_disabled)

@@ -16,11 +16,10 @@ from ....api.client import EndpointTrouble
 from ....basics.causes import explain
 from ....basics.errors import AetherError
 from ....basics.waiting import Polled
-from ....host.config.startup import KEY_DEMANDED
+from ....host.config.startup import GUARDED_PATH, KEY_DEMANDED, check_start
 from ...session import Session
 
 ANSWER_TIMEOUT = 10.0  # seconds; for a node that does not answer, only its journal counts
-GUARDED_PATH = "/api/v1/cluster/membership"  # a node with keys answers it to no stranger
 
 
 def is_api_open(session: Session, name: str) -> bool | None:
@@ -62,7 +61,7 @@ def verify_start(
 
     purpose = f"Waiting for {name} to answer."
     has_answered = start["running"] and session.wait(poll, timeout, purpose=purpose).met
-    findings = session.generation.node.check_start(start, {**wanted, "node": name, "open": is_open})
+    findings = check_start(start, {**wanted, "node": name, "open": is_open})
     if findings:
         data = [{"code": f.code, "message": f.sentence, "evidence": f.evidence} for f in findings]
         codes = [finding.code for finding in findings]

@@ -9,7 +9,6 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import ExitStack
-from dataclasses import replace
 from typing import Any
 
 from ....api.application import Requests, checked_headers
@@ -27,6 +26,7 @@ from ....cluster.members.member_step import MemberStep
 from ....cluster.members.plan import Step
 from ....cluster.model import ACTIVE
 from ....cluster.report import some
+from ...applications.configured import member_settings
 from ...applications.new_events import NewEvents
 from ...session import Session
 from ...via_leader import able, ask_members
@@ -51,9 +51,9 @@ def describe_trial(steps: Sequence[Step], hosts: Sequence[Host]) -> list[str]:
     if step is None:
         return []
     trial = (
-        f"The canary {step.start.untried or step.node} has a trial of {step.start.trial:g} s. It must stay in"
-        " sync and start its slices. Its heap and its answers to Aether's health check are compared"
-        " with the other members'."
+        f"The canary {step.start.untried or step.node} has a trial of {step.start.trial:g} s. It"
+        " must stay in sync and start its slices. Its heap and its answers to Aether's health check"
+        " are compared with the other members'."
     )
     if any(host.settings.checks_application for host in hosts if host.id == step.node):
         return [trial, "The trial also compares its answers to aether_check_path."]
@@ -156,7 +156,7 @@ def after_trial(params: Options, session: Session) -> Options:
 
     Returns the options of aether_node for the rest of the step.
     """
-    step = MemberStep.from_data(params["step"])
+    step = Step.from_data(params["step"])
     if not step.start.untried or session.check_mode:
         return params
     try:
@@ -168,7 +168,7 @@ def after_trial(params: Options, session: Session) -> Options:
         )
         error.message += text % (step.start.untried, step.before.former or "ID")
         raise
-    return {**params, "step": replace(step, start=replace(step.start, trial=0.0)).as_data()}
+    return {**params, "step": {**params["step"], "trial": 0.0}}
 
 
 def _worse(node: str, why: str) -> AetherError:
@@ -177,9 +177,7 @@ def _worse(node: str, why: str) -> AetherError:
 
 def applications(session: Session) -> list[Endpoint]:
     """Where the application is asked: on each member that tells its port."""
-    told, troubles = session.slice_rules.member_settings()
-    for entry in troubles.items():
-        session.say("The application on %s is not asked: %s" % entry)
+    told = member_settings(session)
     return [at_port(session.endpoint_of(known.member), known.port) for known in told]
 
 
