@@ -69,8 +69,6 @@ options:
   trial_seconds:
     description:
       - The step of the first member that restarts gets so many seconds as C(trial), if others follow. See M(pragmatica.aether.aether_node).
-      - In a resumed upgrade there is no other trial.
-      - A rollback, which is an upgrade to a build that the hosts have got earlier, has no trial.
     type: float
     default: 0.0
   phase:

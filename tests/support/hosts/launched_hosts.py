@@ -32,7 +32,7 @@ MODULES = {
     "members": "launcher.members",
     "reforming": "launcher.reforming",
     "files": "aether.host.installed.launcher_files",
-    "rules": "aether.generations.rc4.launch_rules",
+    "rules": "aether.cluster.members.launch_rules",
 }
 # Seconds
 RESTART_SEC = 5.0

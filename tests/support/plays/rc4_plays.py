@@ -24,7 +24,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
 )
@@ -32,7 +31,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import MemberHost
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import (
+    MemberHost,
+    Session,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.admission import widened
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
@@ -51,7 +53,7 @@ def environment_of(unit):
 
 @cache
 def _environment_on(host):
-    step = {"node": "n", "api": "rc4", "entries": [f"n:{host}:8090"]}
+    step = {"node": "n", "entries": [f"n:{host}:8090"]}
     variables = environment_of(NodeFiles({}, MemberStep.from_data(step)).unit())
     # These hosts have no files, so the world gives the secret and the keys as variables.
     return {name: value for name, value in variables.items() if not name.endswith("_FILE")}
@@ -132,7 +134,7 @@ class Site:
         if state != "stopped":
             service = {"enabled": True, "files": self.config, "release": step["release"]}
         given = {"name": step["node"], "state": state, "step": step, "service": service}
-        return self.task(node, **{"api": "rc4", **given, **options})
+        return self.task(node, **{**given, **options})
 
     def task(self, operation, check_mode=False, **options):
         if operation not in self._defaults:
@@ -229,10 +231,8 @@ class Site:
             "socket": "%s:8090" % name,
             "management_port": 8080,
             "in_play": True,
-            "retired": False,
             "installed": False,
             "wanted_release": self.release,
-            "wanted_generation": "rc4",
             "wanted": wanted,
             "seen": {} if name in self.unreachable else seen,
         }

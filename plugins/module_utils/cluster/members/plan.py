@@ -64,7 +64,6 @@ class Start:
     release_from: str = ""  # a host that has this build, if its own lacks it
     has_new_files: bool = False  # the restart changes its configuration
     trial: float = 0.0  # for so many seconds the member must be as good as the others
-    untried: str = ""  # a member that an earlier run has upgraded; it has the trial instead
 
 
 @dataclass(frozen=True)

@@ -4,10 +4,4 @@
 
 """The operations that plan, check and change members.
 
-Begin with plan/plan_info.py, which plans a change, and step/node.py, which carries out one step.
-
-Decisions:
-
-* A rollback has no canary (plan/previous_build.py), because the members with the bad build could
-  make it fail. The order in which the hosts have got their builds tells it from an upgrade.
-"""
+Begin with plan/plan_info.py, which plans a change, and step/node.py, which carries out one step."""

@@ -12,7 +12,7 @@ from statistics import mode
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Step
 
-NO_TRIAL = "This is a rollback to a build that was installed earlier, so it has no canary trial."
+ROLLBACK = "This is a rollback to a build that was installed earlier."
 SET_JAR_BACK = "Set aether_jar back to that build, or the next upgrade undoes the rollback."
 
 
@@ -37,7 +37,7 @@ def rollback_notes(change: str, hosts: Sequence[Host]) -> list[str]:
     if not is_rollback(change, hosts):
         return []
     return (
-        [NO_TRIAL, SET_JAR_BACK] if any(host.settings.installed for host in hosts) else [NO_TRIAL]
+        [ROLLBACK, SET_JAR_BACK] if any(host.settings.installed for host in hosts) else [ROLLBACK]
     )
 
 

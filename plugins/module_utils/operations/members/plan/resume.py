@@ -14,8 +14,6 @@ from ....basics.errors import AetherError
 from ....basics.times import seconds_of
 from ....cluster.look import Look
 from ....cluster.members.host import Host
-from ....cluster.members.plan import Step, Want
-from .previous_build import is_rollback
 
 # Seconds. The window opens every day, so a restart that is older has been given up.
 NOTE_LASTS = 7 * 24 * 3600.0
@@ -62,24 +60,3 @@ def _is_maintained(host: Host, began: str) -> bool:
         return seconds_of(host.state.maintained_at) >= seconds_of(began)
     except ValueError:  # a new restart, or no usable note
         return False
-
-
-def canary(order: Sequence[Step], want: Want, hosts: Sequence[Host]) -> tuple[Step | None, str]:
-    """Choose the step with the trial, and its ``untried``: the first restart, if others follow it.
-
-    In an upgrade that resumes, nothing shows whether the only upgraded member has passed. So it is
-    tried before the next one stops. A second one is upgraded only after a trial.
-    A rollback has none: the other members may make it fail, which would restore the bad build.
-    """
-    restarts = [step for step in order if step.action == "restart"]
-    starts = {step.node for step in order if step.action == "join"}
-    upgraded = [
-        host.id
-        for host in hosts
-        if want.change == "upgrade" and host.state.release == host.settings.wanted_release
-        if host.state.active or host.id in starts
-    ]
-    is_first = len(upgraded) < 2 <= len(restarts) + len(upgraded)
-    if not (want.trial_seconds and is_first) or is_rollback(want.change, hosts):
-        return None, ""
-    return restarts[0], next((node for node in upgraded if node != restarts[0].node), "")

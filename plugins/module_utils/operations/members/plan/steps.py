@@ -16,7 +16,6 @@ from ....cluster.members.host import Host
 from ....cluster.members.plan import Before, Start, Step, Want
 from .comparison import needs_restart
 from .previous_build import changed_builds
-from .resume import canary
 
 # Verbs that start a node with the release of the inventory. Every other change starts it with the
 # release that the members run.
@@ -35,7 +34,8 @@ def _steps_for(
     voters = {name for view in look.answering for name in view.core_nodes}
     running = {view.id for view in look.answering}
     slices = tuple(active_counts(look))
-    tried, untried = canary(order, want, hosts)
+    restarts = [step for step in order if step.action == "restart"]
+    canary = restarts[0] if len(restarts) > 1 else None
     steps: list[Step] = []
     last_play_of: dict[str, int] = {}
     play = 1
@@ -45,8 +45,8 @@ def _steps_for(
         play = max(play, last_play_of.get(node, 0) + 1)  # a host has one step in each play
         last_play_of[node] = play
         start = _start(step, host, order, want, hosts)
-        if step is tried:
-            start = replace(start, trial=want.trial_seconds, untried=untried)
+        if step is canary:
+            start = replace(start, trial=want.trial_seconds)
         # After an interrupted growth, peer lists also name nodes that have never run.
         is_new = node not in voters or (want.change == "add" and not host.state.peers)
         steps.append(

@@ -27,7 +27,6 @@ from .arrival import (
 )
 from .node_change import NodeChange
 from .traffic import with_traffic
-from .trial import after_trial
 
 ARGUMENT_SPEC: Data = {
     "name": {"type": "str", "required": True},
@@ -81,7 +80,7 @@ def run(params: Options, session: Session) -> Data:
 
 def _change(params: Options, session: Session) -> Data:
     """Start, restart or stop the node, and note that its step is done."""
-    changed = NodeChange(after_trial(params, session), session).run()
+    changed = NodeChange(params, session).run()
     if session.warnings:
         changed["warnings"] = list(session.warnings)
     if not session.check_mode:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Watches a member with a new release or configuration, before the others get it."""
+"""Watches a member with a new configuration, before the others get it."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def describe_trial(steps: Sequence[Step], hosts: Sequence[Host]) -> list[str]:
     if step is None:
         return []
     trial = (
-        f"The canary {step.start.untried or step.node} has a trial of {step.start.trial:g} s. It"
+        f"The canary {step.node} has a trial of {step.start.trial:g} s. It"
         " must stay in sync and start its slices. Its heap and its answers to Aether's health check"
         " are compared with the other members'."
     )
@@ -149,26 +149,6 @@ def untried_slices(look: Look, node: str) -> str:
         f"The canary {node} ran {what}. Other members answered for it, so its trial does not show"
         " that the whole application works there."
     )
-
-
-def after_trial(params: Options, session: Session) -> Options:
-    """Try the member that an earlier run has upgraded, if the step names one.
-
-    Returns the options of aether_node for the rest of the step.
-    """
-    step = Step.from_data(params["step"])
-    if not step.start.untried or session.check_mode:
-        return params
-    try:
-        try_out(session, step.start.untried, step.start.trial, *application_of(params))
-    except AetherError as error:
-        text = (
-            " %s has the new Aether version from an earlier run, and keeps it. No other member was"
-            " changed. To roll back, run upgrade -e aether_release=%s."
-        )
-        error.message += text % (step.start.untried, step.before.former or "ID")
-        raise
-    return {**params, "step": {**params["step"], "trial": 0.0}}
 
 
 def _worse(node: str, why: str) -> AetherError:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans and changes of members on 1.0.0-rc4, on hosts that run the real launcher."""
+"""Plans and changes of members, on hosts that run the real launcher."""
 
 import itertools
 
@@ -20,8 +20,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     node,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from simnode.testing import SimCluster
-from support.clusters.fakes import host, run
 from support.plays.rc4_plays import Killed, Site
 
 ORDERS = "entity:orders"
@@ -68,7 +66,7 @@ def has_whole_data(site):
 def test_the_first_plan_names_the_founders():
     site = Site()
     plan = site.plan()
-    assert (plan["api"], plan["anew"], plan["new"]) == ("rc4", False, site.names)
+    assert (plan["anew"], plan["new"]) == (False, site.names)
     assert plan["steps"][0]["entries"] == ["n1-1:n1:8090", "n2-1:n2:8090", "n3-1:n3:8090"]
 
 
@@ -80,9 +78,8 @@ def test_with_nothing_to_do_nothing_waits_or_changes(formed, change):
 
 
 @pytest.mark.parametrize("size", [1, 2, 4, 11])
-def test_other_sizes_are_refused_whatever_is_allowed(size):
-    allowed = dict(allow_even=True, allow_small=True, allow_large=True)
-    assert codes(failure(Site(size).plan, **allowed)) == ["member_count"]
+def test_other_sizes_are_refused(size):
+    assert codes(failure(Site(size).plan)) == ["member_count"]
 
 
 @pytest.mark.parametrize("change", ["upgrade", "full_restart"])
@@ -98,25 +95,6 @@ def test_what_needs_a_new_cluster_announces_the_downtime(formed, change):
     assert not set(site.ids()) & set(previous_ids)
 
 
-def test_an_upgrade_from_april_forms_anew():
-    with SimCluster(3) as april:
-        april.start_all()
-        wanted = {"wanted_release": "bbbbbbbbbbbb", "wanted_generation": "rc4"}
-        hosts = [{**host(april, name), **wanted} for name in april.ids]
-        plan = run(plan_info, april, change="upgrade", hosts=hosts)["plan"]
-        assert (plan["anew"], plan["save"], plan["generation"]) == (True, True, "rc4")
-        assert order(plan) == [("form", "n1-1"), ("form", "n2-1"), ("form", "n3-1")]
-        plan = run(plan_info, april, change="restart", hosts=hosts)["plan"]
-        assert not plan["anew"] and set(order(plan)) == {("restart", n) for n in april.ids}
-
-
-def test_an_upgrade_back_to_april_is_never_one_by_one(formed):
-    site = formed()
-    wanted = {"wanted_release": "bbbbbbbbbbbb", "wanted_generation": "alpha"}
-    hosts = [{**site.host(name), **wanted} for name in site.names]
-    assert codes(failure(site.task, plan_info, change="upgrade", hosts=hosts)) == ["no_order"]
-
-
 def test_a_later_release_gets_one_warning(formed):
     site = formed()
     hosts = [site.host(name) for name in site.names]
@@ -130,7 +108,6 @@ def test_a_later_release_gets_one_warning(formed):
 @pytest.mark.parametrize(
     ("change", "options", "code"),
     [
-        ("remove", {"remove": ["n3"], "keep_lists": True}, "no_meaning"),
         ("remove", {"remove": ["n3"]}, "member_count"),
         ("full_restart", {"recover": True}, "has_majority"),
         ("replace", {"replace": "n3"}, "not_fenced"),
