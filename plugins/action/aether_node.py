@@ -93,6 +93,8 @@ def _prepare_stop(session: Session, member: str, turn: Turn, started: StartedMem
     if ailing:
         turn.let_pass(ailing)
     started.demand_before_stop(member)
+    # Without the lock, a keeper may restart its node while this task prepares the stop.
+    session.demanded = frozenset(in_sync(session.last) - {member})
 
 
 def _stays_out_of_sync(session: Session, member: str) -> bool:

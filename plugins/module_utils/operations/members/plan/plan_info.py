@@ -43,6 +43,7 @@ from .lost_data import data_lost_by
 from .new_access import changes_for_clients
 from .old_member import after_its_stop, its_stop
 from .ordering import PASSING as PASSING  # TEMPORARY
+from .ordering import PATIENCE as PATIENCE  # TEMPORARY
 from .ordering import find_order
 from .other_releases import april_builds, later_releases, other_releases
 from .plan_checks import interrupted, obstacles, overloaded_by, too_busy

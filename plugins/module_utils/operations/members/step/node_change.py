@@ -49,7 +49,8 @@ class NodeChange:
         self.name = params["name"]
         self.step = replace(Step.from_data(params["step"]), node=self.name)
         self.member_step = MemberStep.from_data({**params["step"], "node": self.name})
-        self.process = MemberProcess(session, self.name, self.step.peers if self.step.count else ())
+        demanded = self.step.peers if self.step.count else session.demanded
+        self.process = MemberProcess(session, self.name, demanded)
         self.timeout = max(params["timeout"] or 0.0, settling.SEAT_TIMEOUT)
         self.waited = Waited()
         self.done: Data = {"changed": False, "changed_files": []}
