@@ -6,25 +6,6 @@
 rule_files: [aether_rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: A drain since second 60 that does not end, until it is called off
-    interval: 1m
-    input_series:
-      - {series: 'aether_member_lifecycle_since_timestamp_seconds{cluster="shop",node="n3"}', values: '0 60+0x11 780 780'}
-      - {series: 'aether_member_lifecycle{cluster="shop",node="n3",state="DRAINING"}', values: '_ 1+0x11 stale'}
-      - {series: 'aether_member_lifecycle{cluster="shop",node="n3",state="ON_DUTY"}', values: '1 stale _ _ _ _ _ _ _ _ _ _ _ 1 1'}
-    promql_expr_test:
-      - {expr: 'count(ALERTS{alertname="AetherDrainStuck",alertstate="firing"})', eval_time: 11m, exp_samples: []}
-      - {expr: 'count(ALERTS{alertname="AetherDrainStuck",alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{}', value: 1}]}
-      - {expr: 'count(ALERTS{alertname="AetherDrainStuck",alertstate="firing"})', eval_time: 13m, exp_samples: []}
-
-  - name: A node that is out of duty for long is not stuck
-    interval: 1m
-    input_series:
-      - {series: 'aether_member_lifecycle_since_timestamp_seconds{cluster="shop",node="n3"}', values: '0+0x20'}
-      - {series: 'aether_member_lifecycle{cluster="shop",node="n3",state="DECOMMISSIONED"}', values: '1+0x20'}
-    promql_expr_test:
-      - {expr: 'count(ALERTS{alertname="AetherDrainStuck",alertstate="firing"})', eval_time: 15m, exp_samples: []}
-
   - name: Answers that take twice as long as half an hour ago, until that is how it is
     interval: 1m
     input_series:

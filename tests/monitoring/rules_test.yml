@@ -61,7 +61,7 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 6m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 11m, exp_samples: [{labels: '{}', value: 2}]}
 
-  - name: A host of rc4 reboots, and later the cluster halts
+  - name: A host reboots, and later the cluster halts
     interval: 15s
     input_series:
       - {series: 'aether_member_ended{cluster="shop",node="n3"}', values: '0 1+0x30'}
@@ -252,7 +252,7 @@ tests:
       - {series: 'aether_member_has_state{cluster="shop",node="n1"}', values: '1+0x4 0 0 0 1+0x9'}
       - {series: 'aether_application_up{cluster="shop",node="n2"}', values: '0+0x17'}
       - {series: 'aether_member_has_state{cluster="shop",node="n2"}', values: '1+0x17'}
-      - {series: 'aether_member_lifecycle{cluster="shop",node="n2",state="DECOMMISSIONED"}', values: '1+0x17'}
+      - {series: 'aether_member_lifecycle{cluster="shop",node="n2",state="DRAINING"}', values: '1+0x17'}
       - {series: 'aether_application_up{cluster="shop",node="n3"}', values: '0+0x17'}
       - {series: 'aether_member_has_state{cluster="shop",node="n3"}', values: '0+0x17'}
       - {series: 'aether_application_checked{cluster="shop",node="n4"}', values: '0+0x17'}
@@ -263,7 +263,7 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 3m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 4m, exp_samples: []}
 
-  - name: Routes that stay lost, but not those that a keeper repairs
+  - name: Routes that stay lost, but not those that come back
     interval: 15s
     input_series:
       - {series: 'aether_slice_lost_routes{cluster="shop",artifact="org.example:cart:1.0.0",node="n1"}', values: '2 2 0 2 2 2 2 2'}
@@ -271,7 +271,7 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherRoutesLost",alertstate="firing"})', eval_time: 1m15s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherRoutesLost",alertstate="firing"})', eval_time: 1m45s, exp_samples: [{labels: '{}', value: 1}]}
 
-  - name: A subscription that no keeper repairs
+  - name: A consumer that stays lost
     interval: 15s
     input_series:
       - {series: 'aether_slice_loses_messages{cluster="shop",artifact="org.example:mail:1.0.0"}', values: '1 1 0 1 1 1 1'}

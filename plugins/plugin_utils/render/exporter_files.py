@@ -34,7 +34,7 @@ from .units import UNIT, unit
 EXPORTER_UNIT = "aether_monitoring/templates/exporter.service.j2"
 CERTIFICATES = {"ca_path": "ca.pem", "client_cert": "client.pem", "client_key": "client.key"}
 # By default they follow from each cluster's own variables.
-ACCESS = ("api", "api_key", "cluster_secret", "keeper_port", *CERTIFICATES)
+ACCESS = ("api_key", "cluster_secret", "keeper_port", *CERTIFICATES)
 
 
 @dataclass(frozen=True)
@@ -103,7 +103,6 @@ def _access_of(inventory: Inventory) -> Data:
     usual_key = of_playbooks.get("api_key") or os.environ.get("AETHER_API_KEY", "")
     return {
         **dict.fromkeys(ACCESS, ""),
-        "api": "auto",
         **of_playbooks,
         "api_key": least_key(inventory.nodes, usual_key),
         "keeper_port": keeper_port,
@@ -173,7 +172,7 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
     config = {
         "group": inventory.group,
         "keeper_port": access["keeper_port"],
-        "options": {**options_of(cluster, access["api"]), **paths},
+        "options": {**options_of(cluster), **paths},
         "secret_suffix": suffix,
     }
     key = access["api_key"] or (admin_key(secret) if secret else "")

@@ -6,11 +6,19 @@
 
 from __future__ import annotations
 
+import json
+import threading
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
 from prometheus_client import CollectorRegistry, generate_latest
 from prometheus_client.parser import text_string_to_metric_families
 from simrc4.free_ports import free_ports
+from simrc4.settings import derived_key
+from simrc4.world import SECRET
 
 TIMEOUT = 2.0  # a member that answers nothing is given up after half of it
+KEY = derived_key(SECRET)
 
 
 class Numbers:
@@ -26,17 +34,8 @@ class Numbers:
 
     def __call__(self, name, **labels):
         """The value, None where it is not told."""
-        return self.found.get(
-            (
-                name,
-                frozenset(
-                    dict(
-                        {"file": ""} if "certificate" in name and "file" not in labels else {},
-                        **labels,
-                    ).items()
-                ),
-            )
-        )
+        defaults = {"file": ""} if "certificate" in name else {}
+        return self.found.get((name, frozenset({**defaults, **labels}.items())))
 
     def of_nodes(self, name):
         return {
@@ -57,7 +56,7 @@ class Numbers:
 
 
 def asking(exporter, endpoints, keeper_port=0, timeout=TIMEOUT, **options):
-    options = {"endpoints": endpoints, "api": "auto", **options}
+    options = {"endpoints": endpoints, "api_key": KEY, **options}
     known = {"cluster": "shop", "timeout": timeout, "keeper_port": keeper_port, "options": options}
     return exporter.watcher.Watcher(known)
 
@@ -80,6 +79,30 @@ def configuration(**changed):
         "port": free_ports()[1],
         "keeper_port": 0,
         "timeout": TIMEOUT,
-        "options": {"endpoints": [], "api": "auto"},
+        "options": {"endpoints": []},
     }
     return dict(config, **changed)
+
+
+class _Answering(BaseHTTPRequestHandler):
+    def do_GET(self):
+        text = json.dumps(self.server.answer).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(text)))
+        self.end_headers()
+        self.wfile.write(text)
+
+    def log_message(self, *_unused):
+        pass
+
+
+@contextmanager
+def answering_server(answer):
+    """Serve ``answer`` at every path. All members have one host, so it can be all their keepers."""
+    with ThreadingHTTPServer(("127.0.0.1", 0), _Answering) as server:
+        server.answer = answer
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()

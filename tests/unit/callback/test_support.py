@@ -21,7 +21,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host import supp
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import support_bundle
 from support.clusters.fakes import host, run
-from simnode.testing import SimCluster
+from simrc4.world import SECRET
+from support.hosts.watching_shop import shop
 from support.plays.own_plays import Play, ROOT, group_of
 
 UNIT = {
@@ -81,20 +82,16 @@ def test_a_clock_that_is_off_is_named():
     assert finding.startswith("n3: The clock is about 60 s ahead of the others")
 
 
-def test_the_members_are_asked_and_a_member_out_of_sync_is_named():
-    with SimCluster(5) as cluster:
-        cluster.start_all()
-        cluster.post("n1", "/api/thresholds", {"metric": "cpu.usage", "warning": 0.6, "critical": 0.8})
-        for node in ("n4", "n5"):
-            cluster.stop(node)
-        cluster.start("n4", out_of_sync_starts=1)
-        cluster.wait(lambda: cluster.get("n4", "/health/ready")["status"] == "UP", "n4")
-        hosts = [host(cluster, node, active=node != "n5") for node in cluster.ids]
+def test_the_members_are_asked_and_a_member_that_is_down_is_named():
+    with shop() as cluster:
+        cluster.stop("n3")
+        cluster.advance(30)
+        hosts = [host(cluster, node, active=node != "n3") for node in cluster.ids]
         found = run(support_bundle, cluster, hosts=hosts)
     sentences = support.findings([dict(examined(node), seen={}) for node in cluster.ids], found)
-    assert any(s.startswith("n4 is out of sync") for s in sentences) and any(s.startswith("n5: no connection") for s in sentences)
-    assert found["views"]["n1"]["peers"] == ["n1", "n2", "n3", "n4"]
-    assert found["views"]["n1"]["node_id"] == "n1" and found["steps"][0].startswith("1. n4 restarts until it is in sync")
+    assert any(sentence.startswith("n3: no connection") for sentence in sentences)
+    assert found["views"]["n1"]["peers"] == ["n1", "n2"]
+    assert found["views"]["n1"]["node_id"] == "n1"
 
 
 @pytest.mark.parametrize("earlier", [{"evidence": ()}, {"lifecycle": {}}, {"leader": None}])
@@ -105,10 +102,9 @@ def test_a_write_on_its_way_takes_no_majority_also_beside_a_dead_member(monkeypa
     def with_n1_behind(session, views):
         return gathered(session, [replace(views[0], **late.pop()), *views[1:]] if late else views)
 
-    with SimCluster(3) as cluster:
-        cluster.start_all()
+    with shop() as cluster:
         threshold = {"metric": "cpu.usage", "warning": 0.6, "critical": 0.8}
-        cluster.post("n1", "/api/thresholds", threshold)
+        cluster.post("/thresholds", threshold)
         cluster.stop("n3")
         monkeypatch.setattr(Session, "gathered", with_n1_behind)
         hosts = [host(cluster, node, active=node != "n3") for node in cluster.ids]
@@ -126,15 +122,14 @@ def test_who_had_to_type_passwords_is_told_what_to_run(options, monkeypatch):
 @pytest.mark.every_core
 def test_a_play_that_stops_gathers_a_bundle(tmp_path):
     """While it restarts a member. Its hosts cannot be reached."""
-    with SimCluster(3) as cluster:
-        cluster.start_all()
+    with shop() as cluster:
         inventory = {"aether_nodes": group_of(cluster, "aether_nodes")}
         (tmp_path / "inventory.json").write_text(json.dumps(inventory), encoding="utf-8")
         tasks = [{"name": "Restart n2", "pragmatica.aether.aether_node": {"name": "n2", "state": "restarted"}, "tags": "part"}]
         (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "host-n2", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
         settings = {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".dev" / "collections"), "ANSIBLE_NOCOLOR": "1"}
         done = subprocess.run(
-            [Play.playbook, "-i", "inventory.json", "play.yml", "--tags=part", "-e", json.dumps({"aether_bundle_dir": str(tmp_path / "bundles"), "aether_cluster_name": "shop/eu"})],
+            [Play.playbook, "-i", "inventory.json", "play.yml", "--tags=part", "-e", json.dumps({"aether_bundle_dir": str(tmp_path / "bundles"), "aether_cluster_name": "shop", "aether_cluster_secret": SECRET})],
             cwd=tmp_path, env=dict(os.environ, **settings), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
         )
     said = done.stdout

@@ -75,10 +75,6 @@ class Roster:
         leaving = self._stopping.union(self._stopped, *self._dropped.values())
         return tuple(sorted(self._running | (self._joined - leaving))) or self._configured
 
-    @property
-    def others(self) -> tuple[str, ...]:
-        """The ids in peer lists that are no members. They still count for the majority."""
-        return tuple(sorted(self.listed.difference(self.members)))
 
     def follow(self, views: Sequence[View], keepers: KeepersWord) -> None:
         """Take in one poll."""

@@ -214,7 +214,6 @@ class Side:
         roster.follow(views, keepers)
         self._addresses.follow(views, keepers.endpoints, roster.listed)
         self.session.members = roster.members
-        self.session.retired = roster.others
         asked = self.session.gathered([view for view in views if view.name in roster.members])
         return asked, with_hearsay(asked, self._addresses.unknown(asked, keepers.leaving))
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 import threading
 import time
 
-import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -22,32 +21,15 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     capacity_info,
     info,
 )
-from simnode.testing import SimCluster, with_application
-from simrc4.testing import Cluster
 from support.clusters.fakes import host, run
-
-WORK = "org.example:work:1.0.0"
-BLUEPRINT = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = %d\n'
+from support.hosts.watching_shop import CART, shop
 
 
-class Shop:
-    def __init__(self, cluster, instances):
+class Measured:
+    def __init__(self, cluster):
         self.cluster = cluster
-        cluster.start_all(toml=self._configuration)
-        cluster.post("n1", "/api/blueprint", BLUEPRINT % (WORK, instances))
-        run(info, cluster, wait_for=[f"slices[0].active == `{instances}`", "settled"], timeout=5)
-
-    def _configuration(self, node):
-        text = with_application(node).replace("builtin", "local")
-        return text.replace("nodes = 3", f"nodes = {len(self.cluster.ids)}")
-
-    def serving(self):
-        cluster = self.cluster
-        return [n for n in cluster.ids if cluster.get(n, "/api/node/slices").get("slices")]
-
-    def set(self, nodes=None, **switches):
-        for node in nodes or self.cluster.ids:
-            self.cluster.set(node, **switches)
+        self.serving = cluster.serving
+        self.set = cluster.set
 
     def hosts(self, cpu):
         machine = {"cores": 2, "memory_mb": 4096, "cpu": cpu, "load": 3.0}
@@ -66,15 +48,15 @@ class Shop:
 
 
 @pytest.fixture
-def three():
-    with SimCluster(3, time_factor=0.1, cpu=0.03) as cluster:
-        yield Shop(cluster, 3)
+def three(tmp_path):
+    with shop(tmp_path, cpu=0.03) as cluster:
+        yield Measured(cluster)
 
 
 @pytest.fixture
-def five():
-    with SimCluster(5, time_factor=0.1, cpu=0.03, routed="work") as cluster:
-        yield Shop(cluster, 3)
+def five(tmp_path):
+    with shop(tmp_path, size=5, cpu=0.03) as cluster:
+        yield Measured(cluster)
 
 
 def findings(result):
@@ -86,7 +68,6 @@ def test_the_past_does_not_hide_a_slow_database(three):
     time.sleep(1)
     three.set(requests=10, request_latency=201)
     result = three.capacity()
-    assert three.cluster.get("n1", "/api/status")["metrics"]["avgLatencyMs"] < 10
     assert result["members"][0]["requests"] == pytest.approx(10, rel=0.05)
     assert result["slices"][0]["requests"] == pytest.approx(30, rel=0.05)
     assert result["slices"][0]["latency"] == result["members"][0]["latency"] == 201
@@ -94,7 +75,7 @@ def test_the_past_does_not_hide_a_slow_database(three):
     assert "database and other services" in findings(result)["latency"]
     assert result["advice"]["plays"] == [
         "add_node",
-        f"scale_slices -e aether_artifact={WORK} -e aether_instances=5",
+        f"scale_slices -e aether_artifact={CART} -e aether_instances=5",
     ]
 
 
@@ -127,17 +108,16 @@ def test_a_slow_slice_with_few_calls_has_no_queue(three):
 
 def test_two_busy_members_beside_three_idle_ones(five):
     five.set(cpu=0.0)
-    five.set(five.serving()[:2], cpu=0.72)
-    assert five.capacity()["advice"]["instances"] == {WORK: 5}
-    run(blueprint, five.cluster, artifact=WORK, instances=5)
+    five.set(*five.serving()[:2], cpu=0.72)
+    assert five.capacity()["advice"]["instances"] == {CART: 5}
+    run(blueprint, five.cluster, artifact=CART, instances=5)
     assert five.capacity()["advice"]["sentence"].startswith("Spread the load from")
 
 
 def test_a_forwarded_request_counts_once_where_it_is_served(five):
     def send():
-        with httpx.Client(trust_env=False, verify=False) as client:
-            for node in 7 * list(five.cluster.nodes.values()):
-                client.get(f"http://127.0.0.1:{node.settings.app_port}/work").raise_for_status()
+        for node in 7 * five.cluster.ids:
+            assert five.cluster.request(node, "GET", "/cart", application=True).status == 200
 
     result = five.capacity(send)
     assert result["slices"][0]["requests"] == pytest.approx(10, rel=0.05)
@@ -183,14 +163,3 @@ def test_info_measures_only_for_its_metrics(three):
     assert measured == pytest.approx([0.5, 0.25, 100, 30], rel=0.02)
     with pytest.raises(AetherError, match="is false"):
         run(info, three.cluster, wait_for=["length(metrics[?cpu > `0.3`]) == `0`"], timeout=0.5)
-
-
-def test_rc4_is_measured_in_the_same_way():
-    switches = {"cpu": 0.2, "other_cpu": 0.7, "requests": 100, "request_latency": 30}
-    with Cluster(time_factor=0.02, artifacts="org.example", **switches) as cluster:
-        cluster.form(3)
-        access = {"ids": ["n1", "n2", "n3"], "api_key": cluster.key}
-        run(blueprint, cluster, content=BLUEPRINT % (WORK, 3), **access)
-        result = run(capacity_info, cluster, window=1.0, **access)
-    measured = [result["advice"]["cpu"], *map(result["slices"][0].get, ("requests", "latency"))]
-    assert measured == pytest.approx([0.2, 300, 30], rel=0.03)

@@ -29,6 +29,7 @@ OF_CLUSTER = {
     "aether_cluster_members": 3,
     "aether_cluster_can_lose_members": 1,
     "aether_cluster_locked": 0,
+    "aether_cluster_halted": 0,
     f"aether_slice_wanted_instances {CART}": 3,
     f"aether_slice_active_instances {CART}": 3,
     'up job="aether"': 1,
@@ -258,10 +259,9 @@ def test_lasting_trouble_is_reported_at_a_long_interval(check, interval):
     check(polls, alerts, steady=(6 * interval, 8 * interval))
 
 
-@pytest.mark.parametrize("state", ["DRAINING", "DECOMMISSIONED"])
-def test_application_may_fail_on_a_drained_member(check, state):
+def test_application_may_fail_on_a_drained_member(check):
     polls = Polls()
-    drained = {"aether_application_up": 0, f'aether_member_lifecycle state="{state}"': 1}
+    drained = {"aether_application_up": 0, 'aether_member_lifecycle state="DRAINING"': 1}
     polls.add(12, n2=drained)
     polls.restart("n2", polls_down=2, is_planned=True)
     polls.add(1, n2={"aether_application_up": 0})
@@ -308,7 +308,6 @@ def test_wait_of_0_fires_at_the_first_poll(check):
         ({"leaderless": 30, "interval": 60}, 80, True),
         ({"leaderless": 45, "interval": 60}, 45, False),
         ({"leaderless": 5}, 5, False),
-        ({"drain": 10}, 10, False),
     ],
 )
 def test_limit_in_seconds_is_never_raised_silently(monkeypatch, options, seconds, warns):
@@ -358,33 +357,33 @@ def test_silent_keeper_of_a_running_member_is_reported(check, locked):
     check(polls, ["AetherStateNotSaved"])
 
 
-RC4_WITHOUT_A_MEMBER = {"aether_cluster_halted": 0, "aether_cluster_data_whole": 0}
-RC4_CHANGING = {**RC4_WITHOUT_A_MEMBER, "aether_cluster_locked": 1}
+WITHOUT_A_MEMBER = {"aether_cluster_data_whole": 0}
+CHANGING = {**WITHOUT_A_MEMBER, "aether_cluster_locked": 1}
 
 
-def test_slow_reboots_of_rc4_raise_nothing(check):
+def test_slow_reboots_raise_nothing(check):
     """No poll meets a moment at which all copies and instances are there."""
     polls = Polls()
     polls.add()
     for node in NODES:
         not_served = f'aether_data_finding code="data_not_served" node="{node}"'
-        ended = {**RC4_CHANGING, f'aether_member_ended node="{node}"': 1}
+        ended = {**CHANGING, f'aether_member_ended node="{node}"': 1}
         polls.add(2, silent=[node], cluster={**ended, not_served: 1})
         polls.restart(node, polls_down=9, is_planned=True, cluster=ended)
     polls.add(2)
     check(polls, [])
 
 
-def test_second_member_that_stops_during_a_change_of_rc4_is_reported(check):
+def test_second_member_that_stops_during_a_change_is_reported(check):
     polls = Polls()
     polls.add()
-    polls.add(6, silent=["n2", "n3"], cluster=RC4_CHANGING)
+    polls.add(6, silent=["n2", "n3"], cluster=CHANGING)
     check(polls, ["AetherMemberDown"])
 
 
-def test_member_of_rc4_that_a_playbook_leaves_down_is_reported(check):
+def test_member_that_a_playbook_leaves_down_is_reported(check):
     polls = Polls()
     polls.add()
-    polls.add(2, silent=["n3"], cluster=RC4_CHANGING)
-    polls.add(14, silent=["n3"], cluster=RC4_WITHOUT_A_MEMBER)
+    polls.add(2, silent=["n3"], cluster=CHANGING)
+    polls.add(14, silent=["n3"], cluster=WITHOUT_A_MEMBER)
     check(polls, ["AetherMemberDown", "AetherNoMargin", "AetherCopiesMissing"])

@@ -9,17 +9,15 @@ from __future__ import annotations
 import time
 
 import pytest
-from simrc4.testing import Cluster
-from simrc4.world import SECRET
-from support.clusters.routed import artifact, routed_cluster
 from support.hosts.scraping import scrape, watch
+from support.hosts.watching_shop import shop
 
-CART = {"artifact": artifact("cart"), "slice": "org.example:cart"}
+CART = {"artifact": "org.example:cart:1.0.0", "slice": "org.example:cart"}
 
 
 @pytest.fixture
-def cluster():
-    with routed_cluster(3, {"cart": 3}) as started:
+def cluster(tmp_path):
+    with shop(tmp_path) as started:
         yield started
 
 
@@ -58,11 +56,3 @@ def test_a_restart_leaves_out_one_mean(exporter):
     counters = [exporter.load.Counters(at, cpu_seconds=used, cores=2) for at, used in readings]
     usages = map(meter.usage_until, counters)
     assert [usage and usage.cpu for usage in usages] == [None, 0.5, None, 0.1]
-
-
-def test_rc4_has_the_same_counters(exporter):
-    with Cluster(time_factor=0.1) as cluster:
-        cluster.form(3)
-        _first, second = two_scrapes(exporter, watch(exporter, cluster, cluster_secret=SECRET))
-    for name in ("aether_cpu_seconds_total", "aether_cpu_usage_ratio"):
-        assert list(second.of_nodes(name)) == ["n1", "n2", "n3"]

@@ -6,32 +6,17 @@
 
 from __future__ import annotations
 
-import json
-import threading
 import time
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from simnode.testing import SimCluster
-from support.hosts.scraping import asking, scrape
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Processes, View
+from support.hosts.scraping import answering_server, asking, scrape
+from support.hosts.watching_shop import Shop
 
 pytestmark = pytest.mark.lengthy
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
-
-
-class Keeper(BaseHTTPRequestHandler):
-    """All members have one host here, so one keeper answers for each."""
-
-    def do_GET(self):
-        text = json.dumps({"cluster": "shop", **self.server.report}).encode()
-        self.send_response(200)
-        self.send_header("Content-Length", str(len(text)))
-        self.end_headers()
-        self.wfile.write(text)
-
-    def log_message(self, *_unused):
-        pass
+THREE = FIVE[:3]
 
 
 class Watched:
@@ -41,13 +26,15 @@ class Watched:
         self.exporter = exporter
         self.cluster = cluster
         self.keepers = keepers
-        self.running = []
+        self.starts = 1
         self.watcher = None
 
     def form(self, members, has_keepers=True):
-        self.cluster.start_all(members)
-        self.running = list(members)
-        self.keepers.report = {}
+        self.cluster.form(3)
+        self.cluster.admit(*FIVE)
+        if members == FIVE:
+            self.resize(5)
+            self.start("n4", "n5")
         if has_keepers:
             self.keepers_know(members)
         self.run_monitoring(members)
@@ -58,7 +45,8 @@ class Watched:
         return self.poll()
 
     def keepers_know(self, members, **more):
-        self.keepers.report = {"endpoints": self.cluster.endpoint_list(members), **more}
+        endpoints = self.cluster.endpoint_list(members)
+        self.keepers.answer = {"cluster": "shop", "endpoints": endpoints, **more}
 
     def poll(self):
         return scrape(self.exporter, self.watcher)
@@ -67,93 +55,78 @@ class Watched:
         """The members for which AetherMemberDown would be pending."""
         return [node for node, up in self.poll().of_nodes("aether_member_up").items() if not up]
 
-    def stop(self, node):
-        self.cluster.stop(node)
-        self.running.remove(node)
-        self.cluster.wait(self._all_see_each_other, f"the others to drop {node}")
+    def resize(self, seats):
+        member = next(iter(self.cluster.running))
+        version = self.cluster.get(member, "/cluster/config")["configVersion"]
+        self.cluster.post("/cluster/scale", {"count": seats, "expectedVersion": version})
 
-    def start(self, node, peers):
-        self.cluster.wait_for_quiet()
-        self.cluster.start(node, peers)
-        self.running.append(node)
-        self.cluster.wait(self._all_see_each_other, f"{node} to join")
-        self.cluster.wait(lambda: self.cluster.sees_all(node, [node]), f"{node} to go on duty")
-        self.cluster.wait_for_quiet()
+    def stop(self, *names):
+        for name in names:
+            self.cluster.stop(name)
+        self.cluster.advance(30)
 
-    def _all_see_each_other(self):
-        return all(self.cluster.connected(node) == len(self.running) - 1 for node in self.running)
+    def start(self, *names):
+        for name in names:
+            self.starts += 1
+            self.cluster.start_node(name, f"{name}-{self.starts}")
+            self.cluster.advance(20)
 
-    def join(self, node, peers):
-        self.start(node, peers)
-        self.assert_quiet()
-
-    def restart(self, node, peers):
-        self.stop(node)
-        assert self.down() in ([node], [])
+    def restart(self, name):
+        self.stop(name)
+        assert self.down() == [name]
         assert self.poll()("aether_cluster_quorum") == 1
-        self.join(node, peers)
-
-    def leave(self, node):
-        self.stop(node)
+        self.start(name)
         self.assert_quiet()
 
     def assert_quiet(self):
-        """No critical alert is pending, once an election is over."""
-
-        def has_leader():
-            return self.poll()("aether_cluster_leaderless_since_timestamp_seconds") is None
-
-        self.cluster.wait(has_leader, "the exporter to see a leader", seconds=20)
+        """No critical alert is pending."""
         numbers = self.poll()
         assert set(numbers.of_nodes("aether_member_up").values()) == {1}
         assert numbers("aether_cluster_quorum") == 1
+        assert numbers("aether_cluster_leaderless_since_timestamp_seconds") is None
         assert not {code for code, _node in numbers.findings()} & {"foreign", "wrong_id"}
         return numbers
 
 
 @pytest.fixture
 def watched(exporter):
-    with SimCluster(5) as cluster, ThreadingHTTPServer(("127.0.0.1", 0), Keeper) as keepers:
-        threading.Thread(target=keepers.serve_forever, args=(0.01,), daemon=True).start()
+    with (
+        Shop(streams="entity:orders/8") as cluster,
+        answering_server({"cluster": "shop"}) as keepers,
+    ):
         yield Watched(exporter, cluster, keepers)
-        keepers.shutdown()
 
 
 def unasked(numbers):
     return [node for node, is_so in numbers.of_nodes("aether_member_unasked").items() if is_so]
 
 
-def test_growth_in_which_a_new_node_leads_and_is_lost_later(watched):
-    watched.form(["n2", "n3", "n4"], has_keepers=False)
-    watched.restart("n2", FIVE)
-    watched.join("n1", FIVE)
-    watched.restart("n3", FIVE)
-    watched.restart("n4", FIVE)  # every list names n5, which has not started
-    watched.join("n5", FIVE)
+def test_new_members_without_an_address_raise_nothing_until_one_is_lost(watched):
+    watched.form(THREE, has_keepers=False)
+    watched.resize(5)
+    for name in ("n4", "n5"):
+        watched.start(name)
+        watched.assert_quiet()
     numbers = watched.poll()
-    assert numbers("aether_member_leads", node="n1") == 1
     assert numbers("aether_cluster_members") == 5
     assert numbers("aether_cluster_can_lose_members") == 2
-    assert unasked(numbers) == ["n1", "n5"]
-    assert numbers("aether_member_healthy", node="n1") is None
+    assert numbers("aether_cluster_data_whole") == 1
+    assert unasked(numbers) == ["n4", "n5"]
+    assert numbers("aether_member_healthy", node="n4") is None
     watched.stop("n5")
     assert watched.down() == ["n5"]
-    watched.run_monitoring(["n2", "n3", "n4"])  # as after a restart of the exporter
+    watched.run_monitoring(THREE)  # as after a restart of the exporter
     assert watched.down() == ["n5"]
 
 
-@pytest.mark.parametrize("inventory", [FIVE[:3], pytest.param(FIVE, marks=pytest.mark.slow)])
-def test_growth_that_begins_with_a_short_peer_list(watched, inventory):
-    watched.form(FIVE[:3])
+@pytest.mark.parametrize("inventory", [THREE, FIVE])
+def test_growth_ends_with_the_addresses_that_the_keepers_know(watched, inventory):
+    watched.form(THREE)
     watched.run_monitoring(inventory)
-    watched.join("n4", FIVE[1:])
-    watched.stop("n1")
-    assert watched.down() == ["n1"], "the short list has not removed it"
-    watched.join("n1", FIVE)
-    watched.restart("n2", FIVE)
-    watched.join("n5", FIVE)
-    watched.restart("n3", FIVE)
-    watched.restart("n4", FIVE)
+    watched.resize(5)
+    for name in ("n4", "n5"):
+        watched.start(name)
+        watched.assert_quiet()
     watched.keepers_know(FIVE)
     watched.poll()
     numbers = watched.assert_quiet()
@@ -163,90 +136,111 @@ def test_growth_that_begins_with_a_short_peer_list(watched, inventory):
 
 
 def test_new_node_that_is_rolled_back_is_no_lost_member(watched):
-    watched.form(FIVE[:3])
-    watched.keepers_know(FIVE[:3], locked=True)
-    watched.restart("n1", FIVE)
-    watched.join("n4", FIVE)
-    watched.restart("n2", FIVE)
-    watched.join("n5", FIVE)
-    watched.leave("n5")
-    watched.keepers_know(FIVE[:3])  # the playbook has failed
+    watched.form(THREE)
+    watched.keepers_know(THREE, locked=True)
+    watched.resize(5)
+    watched.start("n4", "n5")
+    watched.assert_quiet()
+    watched.stop("n5")
+    watched.assert_quiet()
+    watched.keepers_know(THREE)  # the playbook has failed
     watched.assert_quiet()
     watched.stop("n4")
     assert watched.down() == ["n4"]
 
 
-def test_removal_of_the_leader_and_an_inventory_that_still_has_it(watched):
-    staying = FIVE[2:]
+def test_removal_and_an_inventory_that_still_has_the_members(watched):
     watched.form(FIVE, has_keepers=False)
-    watched.restart("n3", staying)
-    watched.leave("n1")
-    watched.restart("n4", staying)
-    watched.restart("n5", staying)
-    watched.leave("n2")
+    watched.resize(3)
+    watched.stop("n4", "n5")
     for numbers in (watched.poll(), watched.run_monitoring(FIVE)):
-        assert numbers.of_nodes("aether_member_up") == dict.fromkeys(staying, 1)
+        assert numbers.of_nodes("aether_member_up") == dict.fromkeys(THREE, 1)
         assert numbers("aether_cluster_complete") == 1
-    watched.stop("n4")
-    assert watched.down() == ["n4"]
+    watched.stop("n3")
+    assert watched.down() == ["n3"]
 
 
 @pytest.mark.parametrize("succeeds", [True, False])
-def test_member_that_stops_before_any_list_has_changed(watched, succeeds):
+def test_member_that_stops_before_it_has_lost_its_seat(watched, succeeds):
     watched.form(FIVE)
     watched.stop("n4")  # lost before the playbook began
     watched.keepers_know(FIVE, locked=True, leaving=["n4", "n5"])
     watched.poll()
     watched.stop("n5")
     assert watched.down() == ["n4"]
-    watched.keepers.report = {}  # they restart
+    watched.keepers.answer = {"cluster": "shop"}  # they restart
     assert watched.down() == ["n4"]
-    watched.keepers_know(FIVE[:3] if succeeds else FIVE)
+    watched.keepers_know(THREE if succeeds else FIVE)
     assert watched.down() == (["n4"] if succeeds else ["n4", "n5"])
     assert watched.poll()("aether_cluster_can_lose_members") == 0
 
 
 @pytest.mark.parametrize("has_keepers", [True, False])
 def test_member_that_returns_at_another_address(watched, has_keepers):
-    three = FIVE[:3]
-    watched.form(three, has_keepers)
+    watched.form(THREE, has_keepers)
     watched.stop("n3")
     assert watched.down() == ["n3"]
-    cluster_port, _old_port = watched.cluster.ports["n3"]
-    watched.cluster.ports["n3"] = cluster_port, watched.cluster.ports["n5"][1]
-    watched.join("n3", three)
-    watched.restart("n2", three)
+    watched.cluster.start_node("other", "n3-2")
+    watched.cluster.advance(20)
+    watched.assert_quiet()
     if has_keepers:
-        watched.keepers_know(three)
+        watched.keepers.answer["endpoints"][2] = f"n3={watched.cluster.url('other')}"
         watched.poll()
     assert unasked(watched.assert_quiet()) == ([] if has_keepers else ["n3"])
-    watched.stop("n3")
+    watched.stop("other")
     assert [watched.down() for _poll in range(3)] == [["n3"]] * 3
 
 
 def test_keepers_tell_the_lock_and_the_cpu_quota(watched):
-    three = FIVE[:3]
-    watched.form(three)
+    watched.form(THREE)
     watched.cluster.set("n2", cpu=0.6)  # of two cores
-    watched.keepers_know(three, locked=True, cpu_limit=1.2)
-    watched.restart("n3", three)
+    watched.keepers_know(THREE, locked=True, cpu_limit=1.2)
+    watched.restart("n3")
     time.sleep(2)
     numbers = watched.poll()
     assert numbers("aether_cpu_usage_ratio", node="n2") == pytest.approx(1, abs=0.02)
     assert numbers("aether_cluster_locked") == 1
-    watched.keepers_know(three)
+    watched.keepers_know(THREE)
     watched.poll()
-    watched.restart("n2", three)
+    watched.restart("n2")
     assert watched.poll().of_nodes("aether_member_restarts_total") == {"n1": 0, "n2": 1, "n3": 0}
 
 
 def test_member_that_runs_with_a_wrong_list_removes_nobody(watched):
-    watched.form(FIVE[:3])
-    for node in FIVE[:3]:
-        watched.cluster.kill(node)
-    watched.cluster.start("n3", ["n3", "n4", "n5"])
-    watched.cluster.wait(lambda: watched.down() == ["n1", "n2"], "n3 to answer", seconds=20)
+    watched.form(THREE)
+    watched.cluster.kill(*THREE)
+    watched.cluster.start_node("n3", "n3-2", {f"{name}-2": name for name in FIVE[2:]})
+    watched.cluster.advance(20)
+    assert watched.down() == ["n1", "n2"]
     assert watched.poll()("aether_cluster_quorum") == 0
+
+
+def view_of(own, voters, live):
+    def names(ids):
+        return frozenset(node_id.partition("-")[0] for node_id in ids)
+
+    (name,) = names([own])
+    return View(
+        "url",
+        name,
+        name,
+        ready=True,
+        peers=names(live),
+        cluster_size=len(voters),
+        core_nodes=names(voters),
+        lifecycle=dict.fromkeys(names(live), "ON_DUTY"),
+        processes=Processes(own, tuple(voters), tuple(live)),
+    )
+
+
+def test_lost_member_stays_when_another_one_takes_its_seat(exporter):
+    roster = exporter.roster.Roster(FIVE)
+    keepers = exporter.roster.KeepersWord.of([])
+    first = [f"{name}-1" for name in FIVE]
+    roster.follow([view_of(own, first, first) for own in first], keepers)
+    live = [*first[:3], "n4-2"]
+    roster.follow([view_of(own, [*live, "n4-1"], live) for own in live], keepers)
+    assert roster.members == tuple(FIVE)
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,7 @@ def test_sides_with_traffic(exporter, blue, green, previous, expected):
 
 def scrape(exporter, notes, **config):
     """Return (name, values of the labels) of each sample, for sides with one member each."""
-    options = {"endpoints": ["n1=http://127.0.0.1:1"], "api": "v1"}
+    options = {"endpoints": ["n1=http://127.0.0.1:1"]}
     first, *others = ({"group": group, "keeper_port": 0, "options": options} for group in notes)
     config = {"cluster": "shop", "timeout": 1, **first, "other_sides": others, **config}
     watcher = exporter.watcher.Watcher(config)

@@ -102,9 +102,6 @@ def run(tmp_path_factory):
     inventory = {
         "aether_nodes": NODES,
         "aether_monitoring": {"hosts": hosts},
-        # Removed, and still in the peer lists: n9 of this cluster, and one of another cluster.
-        "aether_retired": {"hosts": {"n9": {}, "other9": {"aether_group": "others"}}},
-        "others": {"hosts": {"other1": {}}},
     }
     (folder / "inventory.json").write_text(json.dumps(inventory))
     others = [name for name in hosts if name != "ours"]
@@ -164,8 +161,6 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
         "options": {
             "endpoints": ["n1=https://198.51.100.11:8080", "n2=https://n2:9080"],
             "members": ["n1", "n2"],
-            "retired": ["n9"],
-            "api": "auto",
             "ca_path": "/etc/aether-monitoring/ca.pem",
             "client_cert": "",
             "client_key": "/etc/aether-monitoring/client.key",
@@ -189,7 +184,7 @@ def test_an_exporter_that_listens_on_every_address_is_asked_on_its_host(run):
 def files_with(hosts=("n1",), **differs):
     """The exporter's files for these members and options."""
     given = dict.fromkeys(["api_key", "ca_path", "client_cert", "client_key", "venv"], "")
-    given.update(cluster="shop", cluster_secret="", api="auto", listen="::", port=1, keeper_port=2)
+    given.update(cluster="shop", cluster_secret="", listen="::", port=1, keeper_port=2)
     given.update(service_name="exporter", user="exporter", timeout=4, python="/usr/bin/python3")
     given.update({"config_dir": "/etc/exporter", "dir": "/opt/exporter"}, **differs)
     variables = {"aether_monitoring_" + option: value for option, value in given.items()}

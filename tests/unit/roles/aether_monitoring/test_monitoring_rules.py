@@ -12,11 +12,10 @@ import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from prometheus_programs import promtool_or_skip
-from support.hosts.watching import CASES, ROOT, alert_rules, check_configuration, check_rules, rules
+from support.hosts.watching import CASES, alert_rules, check_configuration, check_rules, rules
 
 pytestmark = pytest.mark.lengthy
 
-PAGE = ROOT / "docs" / "site" / "monitoring.md"
 # Of Prometheus itself.
 THEIRS = {"up"}
 # Rows of the runbook -> (alert, severity, what its expression compares).
@@ -55,8 +54,6 @@ def made():
 
 
 def test_each_says_how_bad_it_is_and_what_to_do(made):
-    page = PAGE.read_text(encoding="utf-8")
-    headings = {heading.lower() for heading in re.findall(r"(?m)^### (\w+)$", page)}
     for name, rule in made.items():
         assert rule["labels"] == {"severity": rule["labels"]["severity"]} and rule["labels"][
             "severity"
@@ -64,11 +61,10 @@ def test_each_says_how_bad_it_is_and_what_to_do(made):
         assert set(rule["annotations"]) == {"summary", "description"}, name
         assert all(rule["annotations"].values()), name
         assert re.fullmatch(r"\d+[smh]", rule["for"]), name
-    assert headings == {name.lower() for name in made}
 
 
 def test_each_links_to_its_heading_on_the_page_of_the_user():
-    page = "https://wiki.example/aether"
+    page = 'https://wiki.example/"a": b'  # it must not be read as YAML
     for name, rule in alerts(rules(aether_monitoring_runbook_url=page)).items():
         assert rule["annotations"]["runbook_url"] == "%s#%s" % (page, name.lower())
 
@@ -89,41 +85,22 @@ def test_whatever_they_ask_for_is_what_the_exporter_tells(made, exporter):
         assert labels <= known, (name, labels - known)
 
 
-def test_each_number_is_on_the_page_with_its_labels(exporter):
-    rows = {
-        name: labels.strip()
-        for name, labels in re.findall(
-            r"(?m)^\| `(aether_[a-z_]+)` \|([^|]*)\|", PAGE.read_text(encoding="utf-8")
-        )
-    }
-    exported = exporter.metrics.METRICS | exporter.metrics.COUNTERS
-    assert rows == {
-        name: ", ".join(f"`{label}`" for label in labels)
-        for name, (_text, labels) in exported.items()
-    }
-
-
 @pytest.mark.parametrize(
     ("row", "name", "severity", "part"), RUNBOOK, ids=[row for row, *_ in RUNBOOK]
 )
 def test_each_row_of_the_runbook_has_its_alert(made, row, name, severity, part):
     assert made[name]["labels"]["severity"] == severity and part in made[name]["expr"]
-    assert row in PAGE.read_text(encoding="utf-8")
 
 
 def test_thresholds_and_waits_are_variables():
     changed = alerts(
         rules(
             aether_monitoring_cpu_critical=0.95,
-            aether_monitoring_drain=120,
             aether_monitoring_for={"AetherMemberDown": "10s"},
             aether_monitoring_interval=2,
         )
     )
-    assert (
-        changed["AetherCpuCritical"]["expr"].endswith("> 0.95")
-        and "> 120 " in changed["AetherDrainStuck"]["expr"]
-    )
+    assert changed["AetherCpuCritical"]["expr"].endswith("> 0.95")
     assert changed["AetherMemberDown"]["for"] == "10s" and changed["AetherCpuHigh"]["for"] == "5m"
 
 

@@ -2,14 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whether to scale: the rules, and what is measured of simulated clusters of either API."""
+"""Whether to scale: the rules, and what is measured of simulated clusters."""
 
 from __future__ import annotations
 
 import json
 import math
 import re
-from pathlib import Path
 from types import MappingProxyType, SimpleNamespace
 
 import pytest
@@ -34,7 +33,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.siz
     PROFILES,
     usual_profile,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.refusals import MOST
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     plan_info,
@@ -44,13 +42,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 )
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from simnode.testing import SimCluster
 from support.clusters.fakes import host, parameters, run
+from support.hosts.watching_shop import shop
 
 pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick")]
 
-ROOT = Path(__file__).resolve().parents[4]
 DEVELOPMENT = "development"
+MOST = 9
 
 
 def load(node, cpu=0.5, heap=0.3, **more):
@@ -93,7 +91,7 @@ def test_the_count_is_odd_and_within_what_is_allowed_and_the_action_goes_with_it
 ):
     members = [silent(m.node) if n in gone else m for n, m in enumerate(members)]
     advice = advise(members, profile, slices)
-    assert advice.nodes % 2 == 1 and (1 if profile == DEVELOPMENT else 3) <= advice.nodes <= MOST
+    assert advice.nodes % 2 == 1 and 3 <= advice.nodes <= MOST
     assert {OUT: advice.nodes > advice.now, IN: advice.nodes < advice.now}.get(advice.action, True)
     if advice.action == HOLD and advice.cpu is not None and advice.now <= MOST:
         assert advice.nodes == advice.now
@@ -135,16 +133,11 @@ def test_fewer_nodes_only_where_all_are_idle_and_the_rest_carries_it_and_could_l
 
 @pytest.mark.parametrize(
     ("cpus", "action"),
-    [
-        ((0.0, 0.0, 0.7), HOLD),
-        ((0.1, 0.25, 0.35), HOLD),
-        ((0.2, 0.2, 0.3), HOLD),
-        ((0.2, 0.2, 0.29), IN),
-    ],
+    [((0.0, 0.0, 0.0, 0.0, 0.71), UP), ((0.3,) * 5, HOLD), ((0.3, 0.3, 0.3, 0.3, 0.29), IN)],
 )
-def test_the_remaining_node_must_stay_below_70_percent(cpus, action):
+def test_members_leave_only_below_30_percent_and_if_none_is_busy(cpus, action):
     members = [load(f"n{number}", cpu=cpu) for number, cpu in enumerate(cpus, 1)]
-    assert advise(members, DEVELOPMENT).action == action
+    assert advise(members).action == action
 
 
 @settings(deadline=None)
@@ -172,9 +165,7 @@ def test_the_formula_is_the_runbooks(count, cpu):
         (same(5, cpu=1.0), dict(wanted={"a:b:1": 2}), OUT, min(9, MOST), {"cpu_high"}),
         (same(5, cpu=0.1), {}, IN, 3, set()),
         (same(3, cpu=0.1), {}, HOLD, 3, set()),
-        (same(3, cpu=0.1, heap=0.1), dict(profile=DEVELOPMENT), IN, 1, set()),
-        (same(3, cpu=0.29, heap=0.1), dict(profile=DEVELOPMENT), HOLD, 3, set()),
-        (same(1, cpu=0.5), dict(profile=DEVELOPMENT), HOLD, 1, set()),
+        (same(3, cpu=0.1, heap=0.1), dict(profile=DEVELOPMENT), HOLD, 3, set()),
         (same(1, cpu=0.5), {}, OUT, 3, {"few"}),
         (same(4, cpu=0.5), {}, OUT, 5, {"even"}),
         (same(4, cpu=0.1), {}, IN, 3, set()),
@@ -320,18 +311,6 @@ def test_who_is_down_leaves_nothing_behind_and_who_runs_unmeasured_counts_as_the
 # --- the table ------------------------------------------------------------------------------------
 
 
-def test_the_page_has_the_rows_of_the_table():
-    rows = re.findall(
-        r"^\| `(\w+)` \| (\d+) \| (\d+) GB \| (\d+)(?: to (\d+))? \|$",
-        (ROOT / "docs" / "site" / "capacity-planning.md").read_text(encoding="utf-8"),
-        re.M,
-    )
-    assert {
-        name: (int(cores), int(memory), int(most or fewest))
-        for name, cores, memory, fewest, most in rows
-    } == PROFILES
-
-
 @pytest.mark.parametrize(
     "count, name",
     [(1, DEVELOPMENT), (3, DEVELOPMENT), (4, "medium"), (5, "medium"), (7, "large"), (9, "large")],
@@ -347,37 +326,19 @@ def test_the_thresholds_are_the_runbooks():
 # --- measured -------------------------------------------------------------------------------------
 
 
-@pytest.fixture(scope="module", params=["v1", "runbook"])
-def three(request):
-    with SimCluster(3, api=request.param) as cluster:
-        cluster.start_all()
+@pytest.fixture
+def three():
+    with shop(cpu=0.4, heap=0.3) as cluster:
         yield cluster
 
 
-@pytest.fixture
-def busy(three):
-    """Sets switches of members, and takes them back."""
-    plain = dict(
-        cpu=0.4,
-        other_cpu=0.0,
-        heap=0.3,
-        no_metrics=False,
-        hang=False,
-    )
-    for node in three.ids:
-        three.set(node, **plain)
-    yield lambda node, **switches: three.set(node, **switches)
-    for node in three.ids:
-        three.set(node, **plain)
-
-
 def measured(cluster, **options):
-    return run(capacity_info, cluster, **dict({"window": 0.7, "api": cluster.api}, **options))
+    return run(capacity_info, cluster, window=0.7, **options)
 
 
-def test_members_are_measured_each_by_its_own_word(three, busy):
+def test_members_are_measured_each_by_its_own_word(three):
     for number, node in enumerate(three.ids, 1):
-        busy(node, cpu=number / 10, heap=0.5)
+        three.set(node, cpu=number / 10, heap=0.5)
     machine = {"cores": 4, "memory_mb": 8000, "available_mb": 4096, "load": 0.5, "disk_mb": 10240}
     result = measured(
         three,
@@ -396,13 +357,14 @@ def test_members_are_measured_each_by_its_own_word(three, busy):
         and [c["nodes"] for c in result["advice"]["carried"]] == [2, 3, 5]
     )
     told = [(m["requests"], m["latency"]) for m in result["members"]]
-    assert told == [(0.0, None) if three.api == "v1" else (None, None)] * 3
+    assert told == [(0.0, None)] * 3
     first, second = (re.split(r"  +", line) for line in result["table"][1:3])
     assert first == [
         "n1",
         "10 %",
         "50 %",
-        *(["0.0/s", "-"] if three.api == "v1" else ["-", "-"]),
+        "0.0/s",
+        "-",
         "-",
         "4",
         "4.0 of 7.8 GB free",
@@ -419,9 +381,9 @@ def test_members_are_measured_each_by_its_own_word(three, busy):
     assert not result["changed"]
 
 
-def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three, busy):
+def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three):
     for node in three.ids:
-        busy(node, cpu=0.8)
+        three.set(node, cpu=0.8)
     result = measured(three)
     assert (result["advice"]["action"], result["advice"]["nodes"], result["advice"]["level"]) == (
         "scale_out",
@@ -445,7 +407,7 @@ def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three, 
         and "The nodes use more than 70 % of their processors on average" in caught.value.message
     )
     assert caught.value.data["result"]["table"] == result["table"]
-    busy("n2", cpu=0.95)
+    three.set("n2", cpu=0.95)
     with pytest.raises(AetherError) as caught:
         measured(three, fail_on="critical")
     assert (
@@ -457,29 +419,27 @@ def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three, 
 @pytest.mark.parametrize(
     "how, why",
     [
-        (dict(no_metrics=True), "Metrics are not available"),
         (dict(hang=True), "does not answer"),
         (dict(cpu=-1.0), "does not show its processor time"),
     ],
 )
-def test_a_member_that_tells_nothing_is_named_and_no_idle_one(three, busy, how, why):
-    for node in three.ids:
-        busy(node, cpu=0.1, heap=0.1)
-    assert measured(three, profile=DEVELOPMENT)["advice"]["action"] == "scale_in"
-    busy("n3", **how)
-    result = measured(three, profile=DEVELOPMENT)
+def test_a_member_that_tells_nothing_is_named_and_no_idle_one(how, why):
+    with shop(size=5, cpu=0.1, heap=0.1) as five:
+        assert measured(five)["advice"]["action"] == "scale_in"
+        five.set("n3", **how)
+        result = measured(five)
     third = result["members"][2]
     assert not third["measured"] and third["cpu"] is None and why in third["trouble"]
     assert result["advice"]["action"] == "hold" and [
         f["node"] for f in result["advice"]["findings"] if f["code"] == "not_measured"
     ] == ["n3"]
     assert any(line.startswith("n3      not measured") for line in result["table"]), result["table"]
-    assert [m["samples"] > 1 for m in result["members"]] == [True, True, False]
+    assert [m["samples"] > 1 for m in result["members"]] == [True, True, False, True, True]
 
 
-def test_when_nobody_tells_anything_nothing_is_advised(three, busy):
+def test_when_nobody_tells_anything_nothing_is_advised(three):
     for node in three.ids:
-        busy(node, no_metrics=True)
+        three.set(node, cpu=-1.0)
     with pytest.raises(AetherError) as caught:
         measured(three)
     assert caught.value.kind == "not_measured" and "n1, n2, n3: " in caught.value.message
@@ -491,20 +451,9 @@ def test_a_window_that_is_none_is_refused_before_anybody_is_asked(window):
         capacity_info.run(parameters(capacity_info, window=window), None)
 
 
-def test_slices_without_a_node():
-    with SimCluster(3, cpu=0.4) as cluster:
-        cluster.start_all()
-        cluster.request(
-            "POST",
-            "n1",
-            "/api/blueprint",
-            'id = "org.example:shop:1.0.0"\n[[slices]]\n'
-            'artifact = "org.example:cart:1.0.0"\ninstances = 4\n',
-        )
-        cluster.wait(
-            lambda: all(cluster.get(n, "/api/slices").get("slices") for n in cluster.ids),
-            "the slice",
-        )
+def test_slices_without_a_node(tmp_path):
+    with shop(tmp_path, cpu=0.4) as cluster:
+        cluster.scale(4)
         result = measured(cluster)
         assert (result["advice"]["action"], result["advice"]["nodes"]) == (
             "scale_out",
@@ -513,8 +462,7 @@ def test_slices_without_a_node():
 
 
 def test_a_dead_member_and_a_lost_majority():
-    with SimCluster(3, cpu=0.1) as cluster:
-        cluster.start_all()
+    with shop(size=3, cpu=0.1) as cluster:
         cluster.kill("n3")
         result = measured(cluster)
         assert (
@@ -529,70 +477,43 @@ def test_a_dead_member_and_a_lost_majority():
         ]
 
 
-def test_the_hosts_measurement_counts_only_without_counters(three, busy):
-    busy("n1", cpu=0.1, other_cpu=0.9)
+def test_the_hosts_measurement_counts_only_without_counters(three):
+    three.set("n1", cpu=0.1, other_cpu=0.9)
     machine = {"cores": 4, "memory_mb": 8000, "cpu": 0.25}
     first, second, _third = measured(three, hosts=[host(three, "n1", machine=machine)])["members"]
-    assert (first["cpu"], second["cpu"]) == (0.1 if three.api == "v1" else 0.25, 0.4)
+    assert (first["cpu"], second["cpu"]) == (0.1, 0.4)
+    three.set("n1", cpu=-1.0)
+    assert measured(three, hosts=[host(three, "n1", machine=machine)])["members"][0]["cpu"] == 0.25
 
 
 # --- in the plans ---------------------------------------------------------------------------------
 
 
-def planned(cluster, change, nodes=None, **options):
-    hosts = [host(cluster, i, active=i in cluster.nodes) for i in nodes or cluster.ids]
-    return run(
-        plan_info, cluster, **dict(dict(change=change, hosts=hosts, on_refusal="report"), **options)
-    )
+def test_a_plan_that_stops_members_is_refused_where_the_rest_would_be_overloaded(formed):
+    site = formed(5, cpu=0.5)
+    result = planned(site, "restart")
+    assert result["plan"]["refusals"] == []
+    assert result["capacity"]["advice"]["action"] == "hold" and result["capacity"]["table"]
+    for name in site.names:
+        site.world.switch(name, cpu=0.8)
+    for change, options in (("restart", {}), ("remove", {"remove": ["n4", "n5"]})):
+        with pytest.raises(AetherError, match="would use 1.. % of .* aether_allow_overload=true"):
+            planned(site, change, **options)
+        assert planned(site, change, allow_overload=True, **options)["plan"]["steps"]
+    assert "capacity" not in planned(site, "start"), "where nothing is to do nobody is measured"
 
 
-def codes_of(cluster, change, **options):
-    return [r["code"] for r in planned(cluster, change, **options)["plan"]["refusals"]]
+def planned(site, change, **options):
+    return site.task(plan_info, change=change, hosts=list(map(site.host, site.names)), **options)
 
 
-def test_a_plan_that_stops_members_is_refused_where_the_rest_would_be_overloaded():
-    with SimCluster(5, cpu=0.5) as cluster:
-        cluster.start_all()
-        result = planned(cluster, "restart")
-        assert (
-            result["plan"]["refusals"] == []
-            and result["capacity"]["advice"]["action"] == "hold"
-            and result["capacity"]["table"]
-        )
-        leave = dict(remove=["n4", "n5"])
-        (refusal,) = planned(cluster, "remove", **leave)["plan"]["refusals"]
-        assert (
-            refusal["code"] == "overload"
-            and "the remaining 2 would use 125 % of their processors" in refusal["sentence"]
-        )
-        assert codes_of(cluster, "remove", remove=["n5"], allow_even=True) == [], "three carry 83 %"
-        assert codes_of(cluster, "remove", allow_overload=True, **leave) == []
-        one_leaves = dict(remove=["n5"], keep_lists=True)
-        assert codes_of(cluster, "remove", **one_leaves) == []
-        for node in cluster.ids:
-            cluster.set(node, cpu=0.8)
-        for change, options in (("restart", {}), ("remove", one_leaves)):
-            with pytest.raises(AetherError) as caught:
-                planned(cluster, change, on_refusal="fail", **options)
-            assert (
-                "the remaining 4 would use 100 % of their processors" in caught.value.message
-                and "aether_allow_overload=true" in caught.value.message
-            )
-        assert "capacity" not in planned(cluster, "start"), (
-            "where nothing is to do nobody is measured"
-        )
-
-
-def test_growing_is_never_refused_for_its_load_and_new_nodes_are_not_missed():
-    with SimCluster(3, cpu=0.95) as cluster:
-        cluster.start_all()
-        for absent in ("n4", "n5"):
-            cluster.add_member(absent)
-        result = planned(cluster, "add")
-        assert result["plan"]["refusals"] == [] and result["plan"]["new"] == ["n4", "n5"]
-        assert [m["node"] for m in result["capacity"]["members"]] == ["n1", "n2", "n3"] and result[
-            "capacity"
-        ]["advice"]["nodes"] == 5
+def test_growing_is_never_refused_for_its_load_and_new_nodes_are_not_missed(formed):
+    site = formed(3, cpu=0.95)
+    site.names += ["n4", "n5"]
+    result = planned(site, "add")
+    assert result["plan"]["new"] == ["n4", "n5"]
+    assert [member["node"] for member in result["capacity"]["members"]] == ["n1", "n2", "n3"]
+    assert result["capacity"]["advice"]["nodes"] == 5
 
 
 def test_a_smaller_cluster_is_advised_as_one_removal_that_keeps_the_size_odd():

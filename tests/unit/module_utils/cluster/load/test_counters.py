@@ -10,6 +10,7 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.counters import (
     Calls,
     Counters,
@@ -21,12 +22,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.mem
     Reading,
     in_window,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
 
 WORK = "org.example:work:1.0.0"
-OF_APRIL = """\
+OF_A_JVM = """\
 jvm_gc_live_data_size_bytes 0.0
 jvm_memory_used_bytes{area="heap",id="G1 Eden Space"} 1.3631488E7
 jvm_memory_used_bytes{area="heap",id="G1 Old Gen"} 4.1849664E7
@@ -40,12 +38,12 @@ system_cpu_count 2.0
 
 def read(text, invocations):
     def answer(request):
-        if request.url.path == v1.PROMETHEUS:
+        if request.url.path == API.PROMETHEUS:
             return httpx.Response(200, text=text)
-        return httpx.Response(200, json=invocations)
+        return httpx.Response(200, json={"nodeId": "n1-1", **invocations})
 
     endpoints = parse_endpoints(["n1=http://n1:8080"])
-    return v1.read_counters(Client(endpoints, transport=httpx.MockTransport(answer)), endpoints[0])
+    return API.read_counters(Client(endpoints, transport=httpx.MockTransport(answer)), endpoints[0])
 
 
 def reading(at, calls, cpu_seconds):
@@ -54,7 +52,7 @@ def reading(at, calls, cpu_seconds):
 
 def test_methods_add_up_also_after_months():
     method = {"artifact": WORK, "count": 10**9, "totalDurationNs": 10**17}
-    counters = read(OF_APRIL, {"snapshots": [method, method]})
+    counters = read(OF_A_JVM, {"snapshots": [method, method]})
     assert counters.calls == {WORK: Calls(2 * 10**9, 2e8)}
     assert (counters.cpu_seconds, counters.cores, counters.live_heap) == (13.21, 2, 43_261_792)
 

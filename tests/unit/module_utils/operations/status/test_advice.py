@@ -5,7 +5,6 @@
 """Every finding of ``status``: cause it, run the command that was printed, and ask again."""
 
 from __future__ import annotations
-from __future__ import annotations
 
 import ast
 import json
@@ -21,17 +20,31 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import ACTIVE, STANDBY, STOPPED, Standby
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import FILTER_MISSING
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import (
+    ACTIVE,
+    STANDBY,
+    STOPPED,
+    Standby,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
+    FILTER_MISSING,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble, View
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies import REMEDIES
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import deploy
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.data import copy_reading
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import NO_DEAD_END, NO_REMEDY
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
+    NO_DEAD_END,
+    NO_REMEDY,
+)
 from support.clusters.rc4_members import CART, SHOP
 from support.files.slice_jars import slice_jar
 from support.hosts.compared_hosts import OLDER, TOML, UNIT, drop_in

@@ -19,6 +19,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     read_environment,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     application_check,
     info,
@@ -26,20 +29,21 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_files import (
     exporter_files,
 )
-from simnode.testing import SimCluster, free_ports
+from simrc4.free_ports import free_ports
 from support.clusters.fakes import run
-from support.clusters.routed import routed_cluster
+from support.clusters.rc4_members import Members
 from support.hosts.exporter_files import written
-from support.hosts.scraping import TIMEOUT, configuration, scrape
+from support.hosts.scraping import KEY, TIMEOUT, configuration, scrape
+from support.hosts.watching_shop import Shop
 
 TOKEN = "token-of-the-probe"
 HEADERS = {"Authorization": f"Bearer {TOKEN}"}
 
 
 @pytest.fixture
-def cluster():
-    with routed_cluster(3, {"cart": 3}) as started:
-        started.wait(lambda: not started.unreachable("cart"), "the routes")
+def cluster(tmp_path, quick_deployments):
+    with Members(tmp_path).start_all() as started:
+        started.task(deploy, **started.build("1.0.0"))
         yield started
 
 
@@ -64,10 +68,10 @@ def broken_application():
         server.shutdown()
 
 
-def probed(exporter, cluster, path="/cart", **other_ports):
-    ports = {name: node.settings.app_port for name, node in cluster.nodes.items()}
+def probed(exporter, cluster, path="/cart/count", **other_ports):
+    ports = {name: node.settings.app_port for name, node in cluster.running.items()}
     config = configuration(
-        options={"endpoints": cluster.endpoint_list()},
+        options={"endpoints": cluster.endpoint_list(), "api_key": KEY},
         probe={"path": path, "headers": HEADERS},
         application_ports={**ports, **other_ports},
     )
@@ -76,42 +80,46 @@ def probed(exporter, cluster, path="/cart", **other_ports):
 
 def test_status_names_the_members_and_their_error_once(cluster):
     for member in ("n2", "n3"):
-        cluster.set(member, app_errors="cart")
-    status = run(info, cluster, check_path=f"/cart?token={TOKEN}")
-    assert "The application answers /cart on n1." in status["table"]
+        cluster.switch(member, app_errors="cart")
+    status = cluster.task(info, check_path=f"/cart/count?token={TOKEN}")
+    assert "The application answers /cart/count on n1." in status["table"]
     (finding,) = status["attention"]
-    assert finding["sentence"].startswith("The application fails GET /cart. n2, n3: 500 it broke")
+    assert finding["sentence"].startswith(
+        "The application fails GET /cart/count. n2, n3: 500 it broke"
+    )
     assert TOKEN not in str(status)
 
 
 def test_members_are_named_by_their_ids_although_the_endpoints_have_none(cluster):
-    cluster.set("n3", app_errors="cart")
-    status = run(info, cluster, endpoints=list(cluster.endpoints.values()), check_path="/cart")
+    cluster.switch("n3", app_errors="cart")
+    status = cluster.task(
+        info, endpoints=list(map(cluster.url, cluster.ids)), check_path="/cart/count"
+    )
     assert status["application"]["working"] == ["n1", "n2"]
     assert list(status["application"]["failing"]) == ["n3"]
 
 
 def test_status_sends_nothing_without_a_path(cluster, monkeypatch):
     monkeypatch.delattr(application_check, "_application_ports")
-    assert not any(run(info, cluster)["application"].values())
+    assert not any(cluster.task(info)["application"].values())
 
 
 def test_status_takes_a_closed_port_for_no_outage(cluster, monkeypatch):
     closed = free_ports()[1]
     monkeypatch.setattr(application_check, "at_port", lambda place, _port: at_port(place, closed))
-    status = run(info, cluster, check_path="/cart")
-    assert sorted(status["application"]["not_checked"]) == cluster.ids
+    status = cluster.task(info, check_path="/cart/count")
+    assert sorted(status["application"]["not_checked"]) == list(cluster.ids)
     assert "The application was not checked on:" in status["table"]
     assert status["attention"] == []
 
 
 @pytest.mark.parametrize("is_running", [True, False])
-def test_status_says_that_it_knows_no_port(is_running):
-    with SimCluster(3, api="runbook") as cluster:
-        if is_running:
-            cluster.start_all()
-        status = run(info, cluster, check_path="/cart")
-    assert sorted(status["application"]["not_checked"]) == cluster.ids
+def test_status_says_why_it_asks_no_member(cluster, is_running):
+    if not is_running:
+        cluster.kill(*cluster.ids)
+    reasons = run(info, cluster, check_path="/cart")["application"]["not_checked"]  # without disks
+    assert list(reasons) == list(cluster.ids)
+    assert ("aether.toml" if is_running else "not in sync") in reasons["n1"]
 
 
 @pytest.mark.parametrize(
@@ -123,8 +131,8 @@ def test_status_says_that_it_knows_no_port(is_running):
     ],
 )
 def test_an_argument_that_gives_no_request_is_refused(options, reason):
-    with SimCluster(1) as cluster, pytest.raises(AetherError, match=reason) as caught:
-        run(info, cluster, **options)
+    with Shop() as cluster, pytest.raises(AetherError, match=reason) as caught:
+        run(info, cluster, ids=["n1"], **options)
     assert caught.value.kind == "bad_input"
     assert TOKEN not in caught.value.message
 
@@ -138,8 +146,8 @@ def test_an_argument_that_gives_no_request_is_refused(options, reason):
 )
 def test_status_says_why_it_cannot_make_a_request(monkeypatch, options, reason):
     monkeypatch.delattr(application_check, "_application_ports")
-    with SimCluster(1) as cluster:
-        status = run(info, cluster, **options)
+    with Shop() as cluster:
+        status = run(info, cluster, ids=["n1"], **options)
     assert reason in status["application"]["not_checked"]["n1"]
     assert "The application was not checked on:" in status["table"]
     assert TOKEN not in str(status)
@@ -147,7 +155,7 @@ def test_status_says_why_it_cannot_make_a_request(monkeypatch, options, reason):
 
 @pytest.mark.lengthy
 def test_the_exporter_tells_a_failure_from_a_closed_port(exporter, cluster):
-    cluster.set("n2", app_errors="cart")
+    cluster.switch("n2", app_errors="cart")
     numbers = probed(exporter, cluster, n3=free_ports()[1])
     assert numbers.of_nodes("aether_application_up") == {"n1": 1, "n2": 0}
     assert numbers.of_nodes("aether_application_checked") == {"n1": 1, "n2": 1, "n3": 0}

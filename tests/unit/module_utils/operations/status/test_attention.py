@@ -15,13 +15,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     FILTER_OUTDATED,
     FILTER_PROBLEMS,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import advice
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
-    plan_changes,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.comparison import (
     merged,
 )
@@ -32,12 +27,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.lost_members import (  # noqa: E501
     without_effects,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.member_advice import (
+    of_members,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
-from support.clusters.builders import cluster, gone, member, stateless
+from support.clusters.builders import cluster, gone, member
 from support.plays.status_results import SAVED
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
-OFF_DUTY = {"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}
 
 
 def of(everyone, ids=None, **differs):
@@ -49,17 +46,17 @@ def of(everyone, ids=None, **differs):
     return cluster(*views, *(gone(i) for i in ids or () if i not in everyone), ids=ids)
 
 
-def to_fix(observation, slices=(), keepers=None, workers=()):
-    members = advice.of_members(observation, workers)
+def to_fix(observation, slices=(), keepers=None):
+    members = of_members(observation, ())
     return advised(attention.needs_attention(observation, members, slices, (), keepers))
 
 
 def advised(found):
-    return attention.with_plays(found, "", in_standby=False)
+    return attention.with_plays(found)
 
 
 def of_slices(observation, old_entries=None):
-    return attention.of_slices(observation, old_entries or {}, {}, {}, False, advice.Advice())
+    return attention.of_slices(observation, old_entries or {}, {}, {}, False)
 
 
 def plays(observation, **more):
@@ -70,53 +67,17 @@ def plays(observation, **more):
     return found
 
 
-@pytest.mark.parametrize(
-    ("observation", "named", "want"),
-    [
-        (of(THREE, n3=gone("n3")), {"site": {"n3"}}, Want("start")),
-        (of(THREE, n3=stateless("n3", THREE)), {"site": {"n1", "n2", "n3"}}, Want("start")),
-        (of(THREE, n3={"ready": False}), {"site": {"n3"}}, Want("start")),
-        (of(FIVE, n4=gone("n4"), n5={"ready": False}), {"site": {"n4", "n5"}}, Want("start")),
-        (of(THREE, ids=FIVE), {"add_node": {"n4", "n5"}}, Want("add")),
-        (
-            of(THREE, **{i: {"lifecycle": OFF_DUTY} for i in THREE}),
-            {"rolling_restart": {"n3"}},
-            Want("restart"),
-        ),
-        (of(FIVE, **{i: gone(i) for i in FIVE}), {"site": set(FIVE)}, Want("start")),
-    ],
-)
-def test_the_play_that_is_named_has_something_to_do(observation, named, want):
-    assert plays(observation) == named
-    assert plan_changes(observation, want).steps
-
-
 def test_a_lost_majority_is_started_or_recovered():
     lost = of(FIVE, n3=gone("n3"), n4=gone("n4"), n5=gone("n5"))
-    assert plays(lost) == {
-        "site": {"n3", "n4", "n5"},
-        "recover": {"n3", "n4", "n5"},
-    }
-    third_is_up = advised(advice.of_members(lost, (), hosts_up=["n3"]))
+    assert plays(lost) == {"site": set(FIVE)}
+    third_is_up = advised(of_members(lost, hosts_up=["n3"]))
     assert third_is_up[-1].play == "recover -e aether_remove=n4,n5 -e aether_remove_dead=true"
-    assert plan_changes(lost, Want("start")).steps
-    # Only the leader is missing: the members elect another one.
-    assert plays(of(THREE, n1=gone("n1"))) == {"site": {"n1"}}
     # The members may run: nobody can tell.
     hidden = of(THREE, n2=gone("n2", "unauthorized"), n3=gone("n3", "unauthorized"))
     assert plays(hidden) == {"": {"n2", "n3"}}
 
 
-def test_an_interrupted_change_and_a_host_that_left_the_inventory_too_early():
-    assert plays(of(FIVE, n1={"core_nodes": frozenset(THREE), "cluster_size": 3})) == {
-        "add_node": {"n4", "n5"},
-        "remove_node -e aether_remove=n4,n5": {"n4", "n5"},
-    }
-    early = cluster(*(member(i, FIVE) for i in THREE), ids=THREE)
-    assert plays(early) == {"": {"n4", "n5"}}
-
-
-def test_keepers_that_do_not_save_and_nodes_with_a_short_sync_interval():
+def test_keepers_that_do_not_save():
     healthy, saved = of(THREE), {i: report_from(SAVED) for i in THREE}
     assert plays(healthy, keepers=saved) == plays(healthy) == {}
     assert plays(healthy, keepers=dict(saved, n2=report_from(dict(SAVED, trouble=True)))) == {
@@ -129,15 +90,12 @@ def test_keepers_that_do_not_save_and_nodes_with_a_short_sync_interval():
     assert plays(healthy, keepers={i: report_from({"cluster": "aether"}) for i in THREE}) == {}, (
         "an empty cluster has nothing to save"
     )
-    urgent = dict(saved, n3=report_from(dict(SAVED, short_interval=True)))
-    assert plays(healthy, keepers=urgent) == {}, "the keepers restore what it may cost"
-    assert plays(healthy, keepers={"n3": urgent["n3"]}) == {"keeper": {"n1", "n2", "n3"}}
     # A host that is down has no keeper either, and without a majority no member may restart.
     assert plays(of(THREE, n2=gone("n2")), keepers={i: saved[i] for i in ("n1", "n3")}) == {
         "site": {"n2"}
     }
     lost = of(THREE, n1=gone("n1"), n2=gone("n2"))
-    assert not {"rolling_restart", "keeper"} & set(plays(lost, keepers=urgent))
+    assert not {"rolling_restart", "keeper"} & set(plays(lost, keepers={}))
 
 
 CART = "org.example:cart:1.0.0"
@@ -153,8 +111,8 @@ def running(states, wanted, ids=THREE, **differs):
 @pytest.mark.parametrize(
     ("observation", "play", "part"),
     [
-        (running({"n1": "ACTIVE"}, 3), "site", "1 of 3 instances active"),
-        (running({"n1": "ACTIVE", "n2": "LOADED"}, 2), "site", "(LOADED on n2)"),
+        (running({"n1": "ACTIVE"}, 3), "", "1 of 3 instances active"),
+        (running({"n1": "ACTIVE", "n2": "LOADED"}, 2), "", "(LOADED on n2)"),
         (running({"n1": "ACTIVE", "n2": "LOADING"}, 2), "", "Run status again then."),
         (
             running(dict.fromkeys(THREE, "ACTIVE"), 5),
@@ -170,7 +128,7 @@ def test_slices_have_the_play_that_helps(observation, play, part):
 
 def test_slices_count_when_the_members_are_well():
     waiting = of_slices(running({"n1": "ACTIVE"}, 2))
-    assert [*plays(of(THREE), slices=waiting)] == ["site"]
+    assert [*plays(of(THREE), slices=waiting)] == [""]
     assert plays(of(THREE, n3=gone("n3")), slices=waiting) == {"site": {"n3"}}
     assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3)) == []
 
@@ -179,11 +137,11 @@ def test_an_old_entry_matters_only_where_an_instance_is_missing():
     old = {CART: ["Its entry on n2 is old."], "org.example:other:1.0.0": [f"Not of {CART} ."]}
     assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3), old) == []
     (found,) = advised(of_slices(running({"n1": "ACTIVE"}, 2), old))
-    assert found.play == "site" and old[CART][0] in found.sentence
+    assert old[CART][0] in found.sentence
     assert "Not of" not in found.sentence
 
 
-@pytest.mark.parametrize("cause", ["not_added", "not_replaced", "not_removed", "former_addresses"])
+@pytest.mark.parametrize("cause", ["not_added", "not_replaced", "not_removed"])
 def test_a_missing_filter_is_told_after_what_keeps_site_from_loading_it(cause):
     kinds = {"n1": FILTER_MISSING, "n2": FILTER_OUTDATED}
     missing, outdated = merged(
@@ -195,26 +153,17 @@ def test_a_missing_filter_is_told_after_what_keeps_site_from_loading_it(cause):
     assert without_effects([missing, outdated]) == [missing, outdated]
 
 
-def test_worker_is_named_with_the_way_to_make_it_a_member():
-    found = to_fix(of(THREE, n3={"ready": False}), workers=["n3"])
-    assert [entry.play for entry in found] == ["site"]
-    assert "n3 is a worker" in found[0].sentence and "Take core_max out" in found[0].sentence
-    joined = to_fix(of(THREE, ids=["n1", "n2", "n3", "n4"]), workers=["n4"])
-    assert [entry.play for entry in joined] == ["add_node"]
-
-
 def test_keepers_that_are_about_to_restore_the_state():
     late = {i: report_from(dict(SAVED, confirmed_seconds_ago=900)) for i in THREE}
     (found,) = to_fix(of(THREE, **{i: {"evidence": ()} for i in THREE}), keepers=late)
     assert found.play == "restore_state" and "restore it" in found.sentence
 
 
-def test_summary_of_fifteen_members_has_a_line_for_each():
-    fifteen = ["n%d" % n for n in range(1, 16)]
-    named = dict(n4=gone("n4"), n9=gone("n9"), n12={"ready": False})
-    table = status_table(of(fifteen, **named))
-    assert len(table) == 1 + 15 + 2 and max(map(len, table)) < 80
-    assert table[17:] == ["12 of 15 healthy, 8 needed; can lose 4; leader n1"]
+def test_summary_of_nine_members_has_a_line_for_each():
+    nine = [f"n{number}" for number in range(1, 10)]
+    table = status_table(of(nine, n4=gone("n4"), n9={"ready": False}))
+    assert len(table) == 1 + 9 + 2 and max(map(len, table)) < 80
+    assert table[-1] == "7 of 9 healthy, 5 needed; can lose 2; leader n1"
 
 
 def test_each_command_stands_once_below_what_it_fixes():

@@ -28,7 +28,7 @@ def advised_plays(running, wanted):
     data = {"endpoint": endpoint, "seen": seen, "wanted": wanted_node(wanted, "n1", seen)}
     errors = [attention.flagged("tls", "")]
     found = tls_change.with_tls_change(errors, cluster(gone("n1", "tls")), [Host.from_data(data)])
-    return [entry.play for entry in attention.with_plays(found, "", in_standby=False)]
+    return [entry.play for entry in attention.with_plays(found)]
 
 
 @pytest.mark.parametrize(

@@ -2,9 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What status, the exporter and the other views say of a simulated cluster of 1.0.0-rc4."""
+"""What status, the exporter and the other views say of a simulated cluster."""
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import WAY_FROM_APRIL
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
@@ -17,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
 from support.clusters.fakes import run
-from support.hosts.scraping import scrape, watch
+from support.hosts.scraping import answering_server, scrape, watch
 from support.hosts.watching import load
 
 ON_HOST = {"jar_releases": {"current": {"name": "1.0.0-rc4", "generation": "rc4"}}}
@@ -86,3 +88,21 @@ def test_seats_that_are_open(cluster):
     version = cluster.get("n1", "/cluster/config")["configVersion"]
     cluster.request("n1", "POST", "/api/v1/cluster/scale", {"count": 5, "expectedVersion": version})
     assert advised(cluster) == [("A growth is unfinish", "site")]
+
+
+def test_running_nodes_of_april_are_refused_with_the_way(cluster):
+    with answering_server({"status": "UP", "nodeId": "n1"}) as node:
+        endpoints = [f"n1=http://127.0.0.1:{node.server_port}"]
+        with pytest.raises(AetherError, match="n1 runs Aether 1.0.0-alpha or the April") as refusal:
+            task(info, cluster, endpoints=endpoints)
+    assert WAY_FROM_APRIL in refusal.value.message
+
+
+def test_stopped_nodes_of_april_get_the_way_and_no_playbook(cluster):
+    seen = {"jar_releases": {"current": {"name": "the April candidate", "generation": "alpha"}}}
+    status = task(info, cluster, hosts=[{**host, "seen": seen} for host in HOSTS])
+    text = " ".join(" ".join(status["table"]).split())
+    assert "n1, n2, n3: each is installed with Aether the April candidate" in text
+    assert WAY_FROM_APRIL in text
+    assert {entry["play"] for entry in status["attention"]} == {""}
+    assert status["actions"] == []
