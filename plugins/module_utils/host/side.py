@@ -42,13 +42,18 @@ def inspect(module: Any) -> Data:
         "proof": read_json(os.path.join(given["install_dir"], PROOF)),
         "runs": runs,
         "is_installed": os.path.exists(unit_path),
-        "unsupported": refusal("has", of_jar(given["install_dir"] + "/current/aether-node.jar")),
+        "unsupported": unsupported_version(given["install_dir"]),
         "foreign": foreign(unit_path, unit["FragmentPath"], given["config_dir"] + "/aether.toml"),
         "has_saved_applications": bool(inside(given["state_dir"], "*/blueprints/*")),
         "busy_ports": list(_busy_ports(given, runs)),
         "memory_mb": machine.memory_mb(),
         "available_mb": machine.memory_mb("MemAvailable"),
     }
+
+
+def unsupported_version(install_dir: str) -> str:
+    """Say why the installed Aether version is refused, in words that follow the host's name."""
+    return refusal("has", of_jar(f"{install_dir}/current/aether-node.jar"))
 
 
 def _busy_ports(given: Data, runs: bool) -> Iterator[int]:

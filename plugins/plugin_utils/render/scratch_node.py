@@ -43,7 +43,7 @@ class ScratchNode:
 
     def _on_loopback(self, number: int, entry: str) -> str:
         """``entry``: ID:ADDRESS:PORT."""
-        node, _address, port = entry.split(":")
+        node, *_address, port = entry.split(":")
         port = port if node == self.node.node_id else str(FIRST_PORT + number)
         return f"{node}:127.0.0.1:{port}"
 

@@ -94,7 +94,7 @@ def _not_restarted(run: RunState, members: Sequence[Member]) -> list[str]:
 def _check_members(inventory: Inventory, members: Sequence[Member]) -> None:
     """Refuse a keeper that would not know every member, and so could not find the majority."""
     listed = listed_members(HostResults(inventory.here).keeper_inspection)
-    lacking = listed.difference((member["id"] for member in members), inventory.retired())
+    lacking = listed.difference(member["id"] for member in members)
     if lacking:
         sentence = (
             f"The keeper of {inventory.here.host} stays as it is: the inventory lacks"

@@ -14,6 +14,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     note_of,
 )
 
+from support.files.stored_states import overrides, set_threshold, thresholds, write
+
 KEY = "an-admins-0123456789"  # of the API. Its name must not make Aether hide a value.
 PIECES = [
     *("\t", "\n", "\r\n", " ", "\x00", "\x1b[2J", "\b", "\f", "\x7f", "\x85", "\xa0", "\xad"),
@@ -23,7 +25,6 @@ PIECES = [
     *(KEY, "postgresql://shop:sesame@db/shop", "node/n1/", "x" * 300),
 ]
 SHOP, CART = "org.example:shop:1.0.0", "org.example:cart:1.0.0"
-PATHS = ("/api/config/overrides", "/api/logging/levels", "/api/thresholds")
 
 
 def any_text(chance: random.Random) -> str:
@@ -37,26 +38,29 @@ def fill(cluster, seed: int) -> str:
     """Give a simulated cluster a state of such text. Returns the file of its blueprint."""
     chance = random.Random(seed)
     pairs = [(any_text(chance), any_text(chance)) for _ in range(12)]
-    pairs += [("all", "".join(PIECES)), ("".join(PIECES), "all"), ("node/n2/a", KEY)]
+    pairs += [("all", "".join(PIECES)), ("".join(PIECES), "all"), ("a", KEY)]
     for name, value in pairs:
-        cluster.post("n1", "/api/config", {"key": name, "value": value})
+        write(cluster, "/config", {"key": name, "value": value})
     for name in (any_text(chance), "".join(PIECES)):
-        cluster.post("n1", "/api/logging/levels", {"logger": name, "level": "DEBUG"})
-        cluster.post("n1", "/api/thresholds", {"metric": name, "warning": 1, "critical": 2})
+        write(cluster, "/logging/levels", {"logger": name, "level": "DEBUG"})
+        set_threshold(cluster, name, 1, 2)
     string = json.dumps("".join(PIECES), ensure_ascii=False).replace("\x7f", "\\u007f")
     text = (
         f'# \t{KEY} \U0001f469\u200d\U0001f4bb {{{{ 7 * 7 }}}}\nid = "{SHOP}"\n'
-        f'[[slices]]\nartifact = "{CART}"\ninstances = 2\nminAvailable = 1\n'
+        f'[[slices]]\nartifact = "{CART}"\ninstances = 3\nminAvailable = 2\n'
         f"[notes]\ntext = {string}\n"
     )
-    assert cluster.request("POST", "n1", "/api/blueprint", text)[0] == 200
-    cluster.post("n1", "/api/config", {"key": note_of(SHOP), "value": as_note(text)})
-    cluster.wait(lambda: len({str(shown(cluster, node)) for node in cluster.ids}) == 1, "agreement")
+    write(cluster, "/blueprints", text)
+    write(cluster, "/config", {"key": note_of(SHOP), "value": as_note(text)})
+    cluster.until(lambda: cluster.active() == {CART: 3})
     assert shown(cluster)[0].items() >= dict(pairs).items()
     return text
 
 
 def shown(cluster, node="n1") -> list[dict]:
     """Ask a node for its overrides, levels and thresholds, without the code under test."""
-    documents = (sorted(cluster.get(node, path).items()) for path in PATHS)
-    return [{k: v for k, v in each if not k.startswith("scaling-cooldown/")} for each in documents]
+    return [
+        overrides(cluster, node),
+        cluster.get(node, "/logging/levels"),
+        thresholds(cluster, node),
+    ]

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the scheduled tasks of simulated members of 1.0.0-rc4."""
+"""Reads the scheduled tasks of simulated members."""
 
 from __future__ import annotations
 

@@ -20,19 +20,24 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
 from direct_reads import connect_client
 from simrc4.free_ports import free_ports
 
+from support.files import stored_states
+from support.files.stored_states import CART, SHOP, set_threshold, write
 from support.hosts.programs import lay_out_compiled
 
-CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
-TOML = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % (SHOP, CART)
+TOML = stored_states.blueprint_text(SHOP, CART)
 # Seconds that the product's speed needs, and a simulated cluster does not.
 QUICK = {
     "aether.api.client.FIRST_BACK_OFF": 0.03,
     "aether.operations.session.SECOND_LOOK": 0.05,
-    "aether.generations.alpha.keeper.upkeep.PATIENCE": 0.0,
     "keeper.host.SLICES_START": 2.0,
     "aether_keeper.LOOK_EVERY": 0.0,
     "aether_keeper.LOOK_SOON": 0.0,
 }
+
+
+def shorten_waits(monkeypatch):
+    for name, seconds in QUICK.items():
+        monkeypatch.setattr(name, seconds)
 
 
 def _of_program():
@@ -66,7 +71,7 @@ class Hosts:
 
     def __init__(self, program, folder, simulated=None, endpoints=(), **config):
         self.program, self.folder, self.config, self.endpoints = program, folder, config, endpoints
-        self.cluster = simulated or SimCluster(3)
+        self.cluster = simulated or stored_states.members(folder)
         # On one machine each keeper needs a port of its own.
         self.ports = {i: free_ports()[1] for i in self.cluster.ids}
         sys.modules["aether.saving.keepers"].keepers_of = lambda endpoints, _port: [
@@ -93,13 +98,12 @@ class Hosts:
             "versions": 5,
             "copy": "",
             "jars": str(self.folder / (node + "-jars")),
-            "data": str(self.folder / (node + "-data")),
             "restore": True,
             "jar": str(self.folder / (node + ".jar")),
             "maintenance": str(self.folder / (node + ".maintenance")),
+            "service": "simulated",
             "lock": str(self.folder / "lock"),
             "node_run": str(self.folder / (node + ".run")),
-            "start_environment": str(self.folder / node / "start.env"),
             "listen": "127.0.0.1",
             "port": self.ports[node],
             "options": {
@@ -139,22 +143,6 @@ class Hosts:
             (self.folder / (node + ".run")).unlink(missing_ok=True)
             (self.folder / (node + ".run")).symlink_to("start-%d" % self.starts)
 
-    def ending(self):
-        """The nodes that their keepers restart now."""
-        return [node for node, keeper in self.keepers.items() if keeper.host.restarts]
-
-    def obey(self, node):
-        """What the service does when the keeper has ended."""
-        asked = self.folder / node / "restart-node"
-        away, *hangs = asked.read_text(encoding="utf-8").split()
-        asked.unlink()
-        self.stop(node)
-        (self.cluster.kill if hangs else self.cluster.stop)(node)
-        time.sleep(self.cluster.t(float(away)))
-        self.cluster.start(node)
-        self.restarted(node)
-        self.start(node)
-
     def round(self):
         """As the program, it goes on when a slice cannot start."""
         return [self._round(keeper) for keeper in self.keepers.values()]
@@ -167,9 +155,8 @@ class Hosts:
                 raise
             return False
 
-    def rounds_until(self, condition, what, seconds=30.0):
-        """Returns seconds of the product."""
-        return self.cluster.wait(lambda: [self.round(), condition()][1], what, seconds)
+    def rounds_until(self, condition):
+        self.cluster.until(lambda: [self.round(), condition()][1], 600.0)
 
     def settle(self):
         """Rounds until every state is saved."""
@@ -181,13 +168,11 @@ class Hosts:
         raise AssertionError("not every host saves the same state")
 
     def restart_cluster(self, without=()):
-        for node in self.cluster.ids:
-            self.cluster.kill(node)
+        """Form a new cluster. ``without``: members whose keepers do not come back."""
         for node in without:
             self.stop(node)
+        self.cluster.start_all()
         self.restarted(*self.cluster.ids)
-        staying = [i for i in self.cluster.ids if i not in without]
-        self.cluster.start_all(staying, peers=self.cluster.ids)
 
     def saved(self, node):
         return self.keepers[node].host.shelf.copy.state
@@ -197,26 +182,16 @@ class Hosts:
 
     def running(self):
         """The slices with an active instance."""
-        found = self.cluster.get("n1", "/api/slices").get("slices", [])
-        return {s["artifact"] for s in found if any(i["state"] == "ACTIVE" for i in s["instances"])}
-
-    def is_ready(self, node):
-        return self.cluster.request("GET", node, "/health/ready")[0] == 200
+        return {artifact for artifact, count in self.cluster.active().items() if count}
 
     def fill(self):
         """Give the cluster a state, and wait until all hosts have saved it."""
         cluster = self.cluster
-        assert cluster.request("POST", "n1", "/api/blueprint", TOML)[0] == 200
-        threshold = {"metric": "cpu.usage", "warning": 0.6, "critical": 0.8}
-        cluster.post("n1", "/api/thresholds", threshold)
-        cluster.post("n1", "/api/config", {"key": "greeting", "value": "hello"})
-        cluster.wait(lambda: self.active("n3") == 2, "two instances")
+        write(cluster, "/blueprints", TOML)
+        set_threshold(cluster, "cpu.usage", 0.6, 0.8)
+        write(cluster, "/config", {"key": "greeting", "value": "hello"})
+        cluster.until(lambda: cluster.active() == {CART: 3})
         self.settle()
-
-    def active(self, node):
-        """How many instances are active in the view of this node."""
-        slices = self.cluster.get(node, "/api/slices")["slices"]
-        return [i["state"] for s in slices for i in s["instances"]].count("ACTIVE")
 
 
 def newest_path(keeper):

@@ -35,7 +35,7 @@ def recovery(states, shown=(), **options):
 
 def test_a_report_survives_its_way():
     report = Report(BOTH, agreed=lineage.mark(OLD.version), told_heads=(lineage.Copy(NEW.version),))
-    more = {"generation": "rc4", "endpoints": ["n1=url"], "leaving": ["n3"], "cpu_limit": 0.5}
+    more = {"endpoints": ["n1=url"], "leaving": ["n3"], "cpu_limit": 0.5}
     data = {**report.states_as_data(), **more}
     more.update(endpoints=("n1=url",), leaving=("n3",))
     assert report_from(data) == replace(report, **more)

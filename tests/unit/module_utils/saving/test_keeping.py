@@ -15,9 +15,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints im
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import (
     DEFAULT_THRESHOLDS,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper.upkeep import (  # noqa: E501
-    Upkeep,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import keepers, keeping
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keeping import (
     NOTHING,
@@ -41,7 +38,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
 )
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from support.clusters.builders import cluster, gone, member
 
 CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
 EMPTY = State((), {}, dict(DEFAULT_THRESHOLDS))
@@ -172,25 +168,6 @@ def test_who_ran_on_is_told_by_keepers_and_else_by_uptimes():
     years = dict.fromkeys(MEMBERS, 1e9)  # their clocks were set after the start
     assert keeping.ran_on(known, years, 1060.0, {"n1": "a", "n2": "c"}, "n1") == ["n1", "n3"]
     assert keeping.ran_on(known, years, 1060.0, {"n1": "new", "n2": "b"}, "n1") == ["n2"]
-
-
-def test_nothing_is_put_back_while_a_node_starts():
-    def forming(*views):
-        seen = cluster(*views, ids=MEMBERS)
-        return Upkeep.still_forming(seen)
-
-    well = [member(i, MEMBERS, uptime=5) for i in MEMBERS]
-    assert forming(*well) == ""
-    assert "n3" in forming(*well[:2], replace(well[2], ready=False))
-    assert "n3" in forming(*well[:2], replace(well[2], peers=frozenset(["n1", "n3"])))
-    pair = [
-        member(
-            i, MEMBERS, lifecycle={"n1": "ON_DUTY", "n2": "ON_DUTY"}, peers=frozenset(["n1", "n2"])
-        )
-        for i in ("n1", "n2")
-    ]
-    assert "n3 may still get in sync" in forming(*(replace(v, uptime=5) for v in pair), gone("n3"))
-    assert forming(*(replace(v, uptime=60) for v in pair), gone("n3")) == ""
 
 
 def test_keepers_are_asked_on_the_members_hosts_without_tls():

@@ -6,17 +6,14 @@
 
 from __future__ import annotations
 
-import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     state,
-    state_info,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, saved
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import State
 from hypothesis import given
 from hypothesis import strategies as st
-from simnode.testing import SimCluster
-from support.clusters.fakes import run
+from support.files.stored_states import members, overrides
 
 MEMBERS = ("n1", "n2", "n3")
 
@@ -51,41 +48,15 @@ def test_a_member_that_is_out_of_sync_has_no_overrides_of_its_own():
     assert agreement.agreement(told, {}, "", ("n1", "n2")).state.overrides == {"k": "new"}
 
 
-@pytest.fixture
-def cluster():
-    with SimCluster(3) as made:
-        made.start_all()
-        made.post("n1", "/api/logging/levels", {"logger": "org.example", "level": "DEBUG"})
-        made.post("n1", "/api/config", {"key": "rack", "value": "any"})
-        made.post("n1", "/api/config", {"key": "rack", "value": "left", "nodeId": "n2"})
-        made.post("n1", "/api/config", {"key": "disk", "value": "slow", "nodeId": "n3"})
-        yield made
-
-
-def shown_by(cluster):
-    return {node: cluster.get(node, "/api/config/overrides") for node in cluster.ids}
-
-
-def restart(cluster, ids):
-    for node in cluster.ids:
-        cluster.terminate(node)
-    for node in cluster.ids:
-        cluster.stop(node)
-    cluster.start_all(ids, peers=cluster.ids)
-
-
-def test_overrides_of_single_nodes_come_back(cluster, tmp_path):
+def test_an_override_of_a_single_node_is_named_and_not_restored(tmp_path):
     path = str(tmp_path / "s")
-    before = shown_by(cluster)
-    assert before["n2"] == {"rack": "left"} and before["n3"] == {"rack": "any", "disk": "slow"}
-    assert run(state, cluster, state="saved", path=path)["others"] == []
-    restart(cluster, ["n1", "n2"])
-    options = {"path": path, "timeout": 10.0, "stable_for": 0.1}
-    done = run(state, cluster, **options)
-    assert "configuration override node/n3/disk: its node does not answer" in done["restored"]
-    cluster.start("n3")
-    cluster.wait(lambda: shown_by(cluster) == before, "n3 to find its override")
-    assert run(state_info, cluster, path=path)["equal"]
+    about = {"cluster": "aether", "at": "", "endpoints": [], "left_out": []}
+    values = {"rack": "any", "node/n2/rack": "left"}
+    with saved.writing(path) as folder:
+        saved.finish(folder, about, State(overrides=values), {})
+    with members(tmp_path).start_all() as cluster:
+        assert "it is for one node: node/n2/rack." in cluster.task(state, path=path)["msg"]
+        assert overrides(cluster) == {"rack": "any"}
 
 
 def test_a_node_that_does_not_answer_keeps_its_overrides():

@@ -61,7 +61,7 @@ def test_new_keepers_save_no_counts_that_a_killed_growth_has_lowered(life):
     old = list(life.members)
     life.change_members(life.machines[:5], stop_at="half-way")
     for machine in life.members * 2:
-        life.is_lowered = machine in old  # the drain was noted before the new hosts joined
+        life.is_lowered = machine in old  # the new hosts have not seen the counts fall
         life.keep(machine, quiet=10 * keeping.TURN)
     folders = [path for machine in life.members for path in machine.folder.glob("aether-*")]
     assert {memory_in(path).count for path in folders} == {USUAL_COUNT}

@@ -14,7 +14,7 @@ import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import locking
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved, shelf
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import (
     Kept,
@@ -39,7 +39,7 @@ def write(path, number, cluster):
 def fill(folder, number, cluster="shop"):
     version = version_of(number)
     about = dict(version._asdict(), cluster=cluster, ids=["n1"], endpoints=[], members=["n1"])
-    about.update(api="v1", left_out=[], others=[])
+    about.update(api="rc4", left_out=[], others=[])
     saved.finish(folder, about, STATES[number], {})
 
 
@@ -121,13 +121,13 @@ def test_the_name_of_a_cluster_may_have_any_characters(tmp_path):
 
 def test_no_lock_is_held_for_ever(tmp_path):
     path = tmp_path / "lock"
-    assert not booting.is_locked(str(path))
+    assert not locking.is_locked(str(path))
     path.write_text(json.dumps({"until": time.time() + 60}), encoding="utf-8")
-    assert booting.is_locked(str(path))
+    assert locking.is_locked(str(path))
     ahead = path.stat().st_mtime + 10**9
     path.write_text(json.dumps({"until": ahead + 60}), encoding="utf-8")
     os.utime(path, (ahead, ahead))  # the clock was a long way ahead, and was set back
-    assert not booting.is_locked(str(path))
+    assert not locking.is_locked(str(path))
 
 
 def test_states_without_their_jars_do_not_push_out_the_last_complete_one(tmp_path, monkeypatch):

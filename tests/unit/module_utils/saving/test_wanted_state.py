@@ -122,32 +122,3 @@ def test_the_saved_libraries_of_the_same_slices_are_no_change():
     saved = replace(FULL, artifacts={CART: ("a", 1), "org.example:money:1.0.0": ("b", 2)})
     assert wanted(FULL, saved, [CART]) == saved
     assert wanted(state(shop=CART2), saved, [CART2]).artifacts == {}
-
-
-def with_blueprint(before, identity, artifact):
-    blueprints = (*before.blueprints, Kept(identity, (Part(artifact, 2, 1),)))
-    ordered = tuple(sorted(blueprints, key=lambda blueprint: blueprint.id))
-    return State(ordered, {**before.counts, artifact: 2})
-
-
-COPY = ("org.example:shop-former:1.0.0", "org.example:cart-former:1.0.0")
-
-
-def test_the_copy_that_serves_during_a_deployment_is_not_wanted():
-    running = [CART, CART2, COPY[1]]
-    for saved in (FULL, EMPTY):
-        for shown in (FULL, state(shop=CART2), state(shop2=CART2)):
-            assert wanted(with_blueprint(shown, *COPY), saved, running) == shown
-    only_copy = with_blueprint(EMPTY, *COPY)
-    assert wanted(only_copy, FULL, running, by_product=[SHOP]) == FULL
-
-
-def test_an_application_with_such_a_name_is_wanted():
-    own = with_blueprint(FULL, "org.example:metal-former:1.0.0", "org.example:tin-former:1.0.0")
-    assert wanted(own, FULL, own.names()) == own
-
-
-def test_a_copy_that_an_earlier_keeper_has_saved_stays_until_it_is_deleted():
-    saved = with_blueprint(FULL, *COPY)
-    assert wanted(saved, saved, saved.names()) == saved, "or its restore would never be complete"
-    assert wanted(FULL, saved, [CART]) == FULL

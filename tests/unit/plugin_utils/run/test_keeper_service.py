@@ -78,18 +78,19 @@ def test_a_keeper_that_is_not_wanted_stops(installed):
     assert options_for(installed, aether_keeper=False, before_change=True) is None
 
 
-def without_a_plan(generation="alpha", active=True, retired=()):
+def without_a_plan(has_launcher=True, active=True):
     """The inventory has n1 to n3, and the peer list also n4 and n5."""
     inspection = {
         "python": "/usr/bin/python3",
         "active": active,
         "peers": [f"n{number}:n{number}:8090" for number in range(1, 6)],
-        "jar_releases": {"current": {"generation": generation}},
+        "jar_releases": {"current": {"generation": "rc4"}},
+        "has_launcher": has_launcher,
     }
-    groups = {"aether_nodes": ["n1", "n2", "n3"], "aether_retired": list(retired)}
+    groups = {"aether_nodes": ["n1", "n2", "n3"]}
     hosts = {
         name: {"inventory_hostname": name, "aether__keeper_look": inspection}
-        for name in (*groups["aether_nodes"], *retired)
+        for name in groups["aether_nodes"]
     }
     return keeper_service(Inventory({**hosts["n1"], "hostvars": hosts, "groups": groups}), False)
 
@@ -99,9 +100,7 @@ def test_an_older_inventory_does_not_make_a_keeper_forget_members():
         without_a_plan()
 
 
-@pytest.mark.parametrize(
-    "reason", [{"retired": ["n4", "n5"]}, {"active": False}, {"generation": "rc4"}]
-)
+@pytest.mark.parametrize("reason", [{"active": False}, {"has_launcher": False}])
 def test_a_peer_list_that_may_name_previous_members_refuses_no_keeper(reason):
     assert without_a_plan(**reason)["state"] == "started"
 

@@ -203,18 +203,18 @@ def test_an_interrupted_playbook_does_not_hide_what_refuses_it():
     assert [finding.code for finding in findings] == ["overridden", "masked", "interrupted"]
 
 
-def test_only_a_cluster_that_is_empty_on_purpose_is_backed_up():
+def test_the_backup_of_an_empty_cluster_names_a_lost_state():
     lost = hosts_with(**ONE_COPY)
     assert refusal(state_choice.before_backup, lost, {}).kind == "lost_state"
     assert state_choice.before_backup(lost, run_of(lost), {"aether_state_allow": ["nothing"]})
     just_emptied = hosts_with(watching=THREE, **ALL_COPIES)
-    assert state_choice.before_backup(just_emptied, run_of(just_emptied), {})["warnings"] == []
+    assert refusal(state_choice.before_backup, just_emptied, {}).kind == "nothing"
 
 
 @pytest.mark.parametrize("others", [[], SILENT])
-def test_the_backup_of_an_empty_cluster_of_rc4_needs_consent(others):
+def test_the_backup_of_an_empty_cluster_needs_consent(others):
     states = hosts_with(n1=[], n2=others, n3=others)
-    run = run_with(states, aether__seen={"api": "rc4", "members": ["n1"]})
+    run = run_with(states, aether__seen={"members": ["n1"]})
     with pytest.raises(AetherError, match="has no application"):
         state_choice.before_backup(states, run, {})
     assert state_choice.before_backup(states, run, {"aether_state_allow": ["nothing"]})
@@ -222,7 +222,9 @@ def test_the_backup_of_an_empty_cluster_of_rc4_needs_consent(others):
 
 def test_the_backup_of_an_empty_cluster_warns_of_hosts_that_it_cannot_read():
     states = hosts_with(n1=[], n2=SILENT, n3=SILENT)
-    (warning,) = state_choice.before_backup(states, run_of(states), {})["warnings"]
+    (warning,) = state_choice.before_backup(states, run_with(states, aether__seen={}), {})[
+        "warnings"
+    ]
     assert "on n2, n3 could not be read" in warning
 
 
@@ -290,7 +292,7 @@ def test_the_folder_of_all_backups_is_refused_with_the_name_of_the_newest(tmp_pa
 
 def test_a_backup_reports_no_loss_without_keepers_or_without_members():
     states = hosts_with(**ONE_COPY)
-    assert state_choice.before_backup(states, run_of(states), {"aether_keeper": False})
+    assert refusal(state_choice.before_backup, states, {"aether_keeper": False}).kind == "nothing"
     assert state_choice.before_backup(states, run_with(states, aether__seen={}), {})
 
 

@@ -2,26 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A simulated cluster for keepers that restart their nodes."""
+"""A simulated cluster with a keeper beside each node."""
 
 from __future__ import annotations
 
 import pytest
-from simnode.testing import SimCluster
-from support.hosts.keeper_hosts import QUICK, Hosts
+from support.hosts.keeper_hosts import Hosts, shorten_waits
 
 
 @pytest.fixture
-def made(program, tmp_path, monkeypatch):
-    """Makes hosts whose keepers have saved a state."""
-    for name, seconds in QUICK.items():
-        monkeypatch.setattr(name, seconds)
-    opened = []
-
-    def make(**of_cluster):
-        opened.append(Hosts(program, tmp_path, SimCluster(3, **of_cluster)))
-        opened[0].fill()
-        return opened[0]
-
-    yield make
-    opened[0].__exit__()
+def hosts(program, tmp_path, monkeypatch):
+    """Their keepers have saved a state with a blueprint, a threshold and a value."""
+    shorten_waits(monkeypatch)
+    with Hosts(program, tmp_path) as made:
+        made.fill()
+        yield made

@@ -2,42 +2,33 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What is on the hosts' disks after each change of the cluster, and what comes back after a fault.
-
-What the keepers do about a lost majority and for single nodes is in test_keeper_restarts.py.
-"""
+"""What is on the hosts' disks after each change of the cluster, and what comes back."""
 
 from __future__ import annotations
 
 import json
 import os
+import shutil
 import stat
 import threading
 import time
 from contextlib import suppress
-from functools import partial
+from importlib import import_module
 from pathlib import Path
 from urllib.request import urlopen
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import locking
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import digest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     keeper_files,
 )
-from simnode.testing import SimCluster, free_ports
-from support.hosts.keeper_hosts import CART, QUICK, SHOP, TOML, Hosts, newest_path
+from simrc4.free_ports import free_ports
+from support.clusters.rc4_members import FiveMembers
+from support.files.stored_states import APP, GREETER, STORED, overrides, thresholds, whole, write
+from support.hosts.keeper_hosts import CART, SHOP, TOML, Hosts, newest_path, shorten_waits
 from support.hosts.programs import imported, lay_out
-
-
-@pytest.fixture
-def hosts(program, tmp_path, monkeypatch):
-    """Their keepers have saved a state with a blueprint, a threshold and a value."""
-    for name, seconds in QUICK.items():
-        monkeypatch.setattr(name, seconds)
-    (tmp_path / "site").mkdir()
-    with Hosts(program, tmp_path, copy=str(tmp_path / "site")) as found:
-        found.fill()
-        yield found
 
 
 @pytest.mark.lengthy
@@ -89,58 +80,31 @@ def test_the_program_answers_and_ends_when_its_files_change(program, tmp_path, m
     assert not keeper.is_alive()
 
 
-@pytest.mark.parametrize("allowed", [[], ["open_route"]])
-def test_the_keeper_connects_with_the_consent_to_open_routes(allowed):
-    settings = {"aether_cluster_name": "shop", "aether_deploy_allow": allowed}
-    members = [{"id": "n1", "endpoint": "n1=http://127.0.0.1:1", "address": "127.0.0.1"}]
-    written = {file["path"]: file for file in keeper_files(settings, members, "n1")}
-    config = json.loads(written["/etc/aether-keeper/keeper.json"]["content"])
-    assert config["options"].get("allow_open_routes", False) == bool(allowed)
-
-
 def test_each_change_is_saved_on_every_host_and_comes_back_after_a_power_cut(hosts):
     cluster, before = hosts.cluster, hosts.saved("n1")
-    assert before.counts == {CART: 2} and before.overrides == {"greeting": "hello"}
+    assert before.counts == {CART: 3} and before.overrides == {"greeting": "hello"}
     assert before == hosts.saved("n2") == hosts.saved("n3")
-    files = [p for p in hosts.folder.rglob("*") if p.is_file() and p.name != "confirmed.json"]
+    files = [p for p in hosts.folder.glob("n?/**/*") if p.is_file() and p.name != "confirmed.json"]
     assert files and {stat.S_IMODE(path.stat().st_mode) for path in files} == {0o600}
+    shown = whole(cluster)
     hosts.restart_cluster(without=["n3"])
-    assert cluster.get("n1", "/api/blueprints") == {}
+    assert cluster.blueprints() == []
     hosts.settle()
-    assert hosts.saved("n1") == before
-    assert cluster.get("n2", "/api/thresholds")["cpu.usage"]["warning"] == 0.6
-    assert cluster.get("n2", "/api/config/overrides")["greeting"] == "hello"
-    assert cluster.get("n2", "/api/slices")["slices"][0]["targetInstances"] == 2
+    assert hosts.saved("n1") == before and whole(cluster, "n2") == shown
 
 
 def test_only_the_leaders_keeper_sends_the_state_to_another_site(hosts):
     site = hosts.keepers["n1"].other_site
+    (hosts.folder / "site").mkdir()
+    for keeper in hosts.keepers.values():
+        keeper.host.config.copy = str(hosts.folder / "site")
     for _copy in range(2):  # that of an earlier state may be under way
         hosts.round()
         site.copying.join()
     sent = {path.name for path in (hosts.folder / "site").iterdir()}
     own = {path.name for path in (hosts.folder / "n1").glob("shop-*")}
     assert sent <= own and newest_path(hosts.keepers["n1"]).name in sent
-
-
-@pytest.mark.lengthy
-def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):
-    """Its part of the repository was in its memory, and the others never fill it again."""
-    monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
-    cluster, jar = hosts.cluster, "/repository/org/example/cart/1.0.0/cart-1.0.0.jar"
-    monkeypatch.setattr(
-        "aether.generations.alpha.dialect.api.v1.repositories", lambda *_asked: ["builtin"]
-    )
-    assert cluster.request("PUT", "n1", jar, b"a slice")[0] == 201
-    cluster.post("n1", "/api/logging/levels", {"logger": "org.example", "level": "DEBUG"})
-    hosts.settle()
-    for node in ("n3", "n2", "n1"):
-        cluster.stop(node)
-        cluster.start(node)
-        cluster.wait(partial(cluster.sees_all, node, cluster.ids), "%s to join" % node)
-        cluster.wait_for_quiet()
-        hosts.settle()
-    assert cluster.request("GET", "n2", jar)[0] == 200
+    assert [path.parent.name for path in hosts.folder.glob("n?/copied")] == ["n1"]
 
 
 @pytest.mark.lengthy
@@ -156,7 +120,7 @@ def test_a_full_disk_and_a_damaged_copy_cost_one_host_its_copy_and_nobody_else(
         real(handle)
 
     monkeypatch.setattr(os, "fsync", full_disk)
-    cluster.post("n1", "/api/logging/levels", {"logger": "org.example", "level": "DEBUG"})
+    write(cluster, "/logging/levels", {"logger": "org.example", "level": "DEBUG"})
     with pytest.raises(hosts.program.AetherError, match="No space left"):
         keeper.round()
     assert hosts.saved("n1") == before and newest.is_dir() and hosts.keepers["n2"].round()
@@ -169,7 +133,7 @@ def test_a_full_disk_and_a_damaged_copy_cost_one_host_its_copy_and_nobody_else(
     assert "has changed since the save" in capsys.readouterr().err
     hosts.restart_cluster()
     hosts.settle()
-    assert cluster.get("n1", "/api/logging/levels") == {"org.example": "DEBUG"}
+    assert cluster.get("n1", "/logging/levels") == {"org.example": "DEBUG"}
 
 
 def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monkeypatch):
@@ -177,15 +141,16 @@ def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monke
     keeper, real = hosts.keepers["n1"], hosts.keepers["n1"].round
 
     def round_of(error):
+        files = []
+
         def run():
-            keeper.host.restarts = True  # ends the loop
+            files.append(0.0)  # ends the loop
             if error is None:
                 return real()
             raise error
 
         monkeypatch.setattr(keeper, "round", run)
-        monkeypatch.setattr("aether_keeper.own_files", lambda _path: [])
-        keeper.host.restarts = False
+        monkeypatch.setattr("aether_keeper.own_files", lambda _path: files)
         keeper.run("", [])
         return report(keeper.host)["trouble"]
 
@@ -197,58 +162,66 @@ def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monke
     assert round_of(OSError(28, "No space left on device"))
 
 
-def test_an_api_that_shows_no_state_is_named(program, tmp_path):
-    refused = pytest.raises(program.AetherError, match="'runbook' shows no blueprints")
-    with Hosts(program, tmp_path, SimCluster(3, api="runbook")) as hosts, refused:
-        hosts.keepers["n1"].round()
-
-
 def test_a_cluster_that_was_emptied_on_purpose_stays_empty(hosts):
     cluster = hosts.cluster
-    cluster.request("DELETE", "n1", "/api/blueprint/" + SHOP)
-    cluster.wait(lambda: all(cluster.get(n, "/api/slices") == {} for n in cluster.ids), "no slices")
+    write(cluster, "/blueprints/" + SHOP, method="DELETE")
+    cluster.until(lambda: not cluster.active())
     hosts.settle()
-    assert hosts.saved("n2").blueprints == () and cluster.get("n1", "/api/blueprints") == {}
+    assert hosts.saved("n2").blueprints == () and cluster.blueprints() == []
     hosts.restart_cluster()
     hosts.settle()
-    assert cluster.get("n1", "/api/blueprints") == {}
+    assert cluster.blueprints() == []
 
 
 @pytest.mark.lengthy
-def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkeypatch):
-    monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.2)
+def test_a_version_that_cannot_start_does_not_replace_the_saved_one(hosts):
     cluster = hosts.cluster
-    for node in cluster.ids:
-        cluster.set(node, slice_fail="cart:2")
-    new = TOML.replace("cart:1", "cart:2")
-    assert cluster.request("POST", "n1", "/api/blueprint", new)[0] == 200
-    hosts.rounds_until(lambda: cluster.get("n1", "/api/blueprints") == {}, "no blueprint")
-    hosts.rounds_until(lambda: hosts.running() == {CART}, "the former version")
+    cluster.switch_all(slice_fail="cart:2")
+    write(cluster, "/blueprints", TOML.replace("cart:1", "cart:2"))
+    hosts.rounds_until(lambda: cluster.blueprints() == [])
     hosts.settle()
-    assert hosts.saved("n2").counts == {CART: 2}
+    assert hosts.saved("n2").counts == {CART: 3}
+    hosts.restart_cluster()
+    hosts.settle()
+    assert hosts.running() == {CART}
+
+
+def test_nothing_is_saved_without_a_majority(hosts, capsys):
+    before = hosts.versions()
+    hosts.cluster.switch("n1", never_halts=True)
+    hosts.cluster.kill("n2", "n3")
+    hosts.cluster.until(lambda: not hosts.cluster.running["n1"].has_majority)
+    assert not any(hosts.round()) and hosts.versions() == before
+    assert "no majority" in capsys.readouterr().err
+
+
+def test_nothing_is_restored_where_the_keepers_may_only_save(hosts, capsys):
+    before = hosts.versions()
+    for keeper in hosts.keepers.values():
+        keeper.host.config.restore = False
+    hosts.restart_cluster()
+    assert not any(hosts.round()) and hosts.versions() == before
+    assert hosts.cluster.blueprints() == [] and "Run restore_state" in capsys.readouterr().err
 
 
 @pytest.mark.lengthy
-def test_a_slice_that_lacks_an_instance_for_good_gets_it_back(hosts, monkeypatch):
-    """The leader took a failed start for lasting."""
-    monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.2)
-    cluster, leader = hosts.cluster, hosts.cluster.nodes["n1"]
-    (node,) = {i["nodeId"] for i in cluster.get("n1", "/api/slices")["slices"][0]["instances"][1:]}
-    leader.duties.slices.failing.never.add(CART)
-    gone = {"instance/%s/%s" % (CART, node): None}
-    cluster._call(lambda: leader.consensus.submit(gone))
-    cluster.wait(lambda: hosts.active("n1") == 1, "one instance less")
-    hosts.rounds_until(lambda: hosts.active("n1") == 2, "both instances")
+def test_a_member_that_never_gets_ready_holds_up_no_restore(hosts):
+    cluster = hosts.cluster
+    hosts.restart_cluster()
+    cluster.stop("n3")
+    joiner = cluster.start_node("n3", "n3-9", toml=cluster.toml, never_ready=True).node
+    cluster.until(lambda: joiner.is_listening)
+    hosts.rounds_until(lambda: hosts.running() == {CART})
 
 
 def test_nothing_is_put_back_while_a_play_changes_the_cluster(hosts):
     lock = hosts.folder / "lock"
     hosts.restart_cluster()
     lock.write_text(json.dumps({"until": time.time() + 60}), encoding="utf-8")
-    assert not any(hosts.round()) and hosts.cluster.get("n1", "/api/blueprints") == {}
+    assert not any(hosts.round()) and hosts.cluster.blueprints() == []
     lock.unlink()
     hosts.settle()
-    assert hosts.cluster.get("n1", "/api/blueprints") != {}
+    assert hosts.cluster.blueprints() == [SHOP]
 
 
 def test_the_keeper_looks_at_the_members_as_soon_as_a_play_has_ended(hosts, monkeypatch):
@@ -268,39 +241,47 @@ def test_the_keeper_looks_at_the_members_as_soon_as_a_play_has_ended(hosts, monk
     assert len(looks) == 1
 
 
-@pytest.mark.parametrize(("version", "is_undone"), [("0.9.0", True), ("1.1.0", False)])
-def test_an_older_version_that_the_autoscaler_starts_is_replaced(
-    hosts, monkeypatch, version, is_undone
-):
-    """A later one may be from a rollout of the product."""
-
-    def wanted():
-        return [s["artifact"] for s in hosts.cluster.get("n2", "/api/slices").get("slices", [])]
-
-    monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.0)
-    other = CART.replace("1.0.0", version)
-    hosts.cluster.autoscale("n1", other, 3)
-    for _round in range(3):
-        hosts.round()
-    expected = ([CART], 2) if is_undone else ([other], 3)
-    hosts.rounds_until(lambda: wanted() and (wanted(), hosts.active("n2")) == expected, "a version")
+@pytest.mark.lengthy
+def test_a_slice_that_was_scaled_up_comes_back_with_that_count(hosts):
+    write(hosts.cluster, "/scale", {"artifact": CART, "instances": 4})
+    hosts.rounds_until(lambda: hosts.saved("n1").counts == {CART: 4})
     hosts.settle()
-    assert wanted() == expected[0]
+    hosts.restart_cluster()
+    hosts.settle()
+    assert whole(hosts.cluster)["counts"] == {CART: (4, 2)}
+
+
+def give_state(hosts, source):
+    """Put a stored state on each host, as its keeper would have left it."""
+    checksum = digest(saved.read(str(source)).state)
+    for node in hosts.cluster.ids:
+        path = shutil.copytree(source, hosts.folder / node / "aether-20261220T182731Z-7")
+        manifest = json.loads((path / "manifest.json").read_text(encoding="utf-8"))
+        (path / "manifest.json").write_text(json.dumps({**manifest, "digest": checksum}))
+        hosts.start_again(node)
 
 
 @pytest.mark.lengthy
-@pytest.mark.parametrize("by_earlier_release", [False, True])
-def test_a_slice_that_the_autoscaler_has_scaled_up_comes_back(
-    hosts, monkeypatch, by_earlier_release
-):
-    """Its minimum is more than the instances of its blueprint."""
-    if by_earlier_release:
-        text = TOML + "minAvailable = 3\n"
-        monkeypatch.setattr("aether.operations.state.gathered.text_of", lambda _blueprint: text)
-    hosts.cluster.autoscale("n1", CART, 3)
-    hosts.rounds_until(lambda: hosts.saved("n1").counts == {CART: 3}, "the new number")
-    hosts.settle()
-    assert hosts.saved("n1").blueprints[0].slices == ((CART, 2, 3),)
-    hosts.restart_cluster()
-    hosts.settle()
-    hosts.cluster.wait(lambda: hosts.active("n2") == 3, "three instances")
+def test_keepers_restore_the_state_of_a_keeper_of_0_15_0(program, tmp_path, monkeypatch):
+    shorten_waits(monkeypatch)
+    cluster = FiveMembers(tmp_path)
+    with Hosts(program, tmp_path, cluster, cluster="aether") as hosts:
+        give_state(hosts, STORED / "0.15.0" / "keeper")
+        for node in cluster.ids:
+            config = {**vars(hosts.config_of(node)), "jars": cluster.hosts.folders[node].path}
+            (tmp_path / "keeper.json").write_text(json.dumps({**config, "user": ""}))
+            assert import_module("place_jars").main(str(tmp_path / "keeper.json")) is None
+        hosts.settle()
+        assert cluster.blueprints() == [APP, SHOP] and cluster.active() == {CART: 4, GREETER: 5}
+        assert hosts.versions()["n1"][0] == 1000
+
+
+@pytest.mark.lengthy
+def test_keepers_take_the_settings_of_an_april_state_and_go_on(program, tmp_path, monkeypatch):
+    shorten_waits(monkeypatch)
+    with Hosts(program, tmp_path, cluster="aether") as hosts:
+        give_state(hosts, STORED / "0.14.0" / "keeper")
+        hosts.settle()
+        assert thresholds(hosts.cluster) == {"cpu.usage": (0.6, 0.8)}
+        assert overrides(hosts.cluster)["greeting"] == "hello"
+        assert hosts.versions()["n1"][0] == 1000 and hosts.saved("n1").blueprints == ()

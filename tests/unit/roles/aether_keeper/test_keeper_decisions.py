@@ -6,11 +6,9 @@
 
 from __future__ import annotations
 
-from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
-from support.clusters.builders import cluster, gone, member, stateless
 from support.files.node_jars import node_jar
 
 pytestmark = pytest.mark.usefixtures("program")
@@ -72,64 +70,15 @@ def test_a_slow_copy_holds_up_nothing(site, tmp_path):
     assert (tmp_path / "copied").exists()
 
 
-def first_restart(me, uptimes, tmp_path, monkeypatch):
-    """After how many seconds the keeper of ``me`` restarts its node.
-
-    ``uptimes``: of the members that are out of sync, None for one that does not answer.
-    """
-    from aether.cluster.health import Member
-    from aether.generations.alpha.keeper import own_node
-
-    members = {i: Member(i, True, True, True, i not in uptimes, True) for i in "abcde"}
-    look = SimpleNamespace(members=members, uptimes={i: u for i, u in uptimes.items() if u})
-    config = SimpleNamespace(folder=str(tmp_path), lock=str(tmp_path / "lock"))
-    host = SimpleNamespace(me=me, config=config, may_change=bool, say=str)
-    host.out_of_balancer = nullcontext
-    node, clock = own_node.OwnNode(host), SimpleNamespace(now=1000)
-    monkeypatch.setattr(own_node, "time", SimpleNamespace(monotonic=lambda: clock.now))
-    while not node.restart_if_out_of_sync(look):
-        clock.now += 10
-    return clock.now - 1000
-
-
-@pytest.mark.parametrize(
-    ("uptimes", "seconds"),
-    [
-        ({"e": 100}, {"e": 0}),
-        ({"d": 100, "e": 101}, {"d": 0, "e": 60}),
-        ({"d": None, "e": 100}, {"e": 60}),  # d restarts now
-        ({"d": 40, "e": 200}, {"d": 120, "e": 60}),  # its restart did not help d
-    ],
-)
-def test_nodes_that_are_out_of_sync_restart_in_turn(uptimes, seconds, tmp_path, monkeypatch):
-    assert {me: first_restart(me, uptimes, tmp_path, monkeypatch) for me in seconds} == seconds
-
-
-@pytest.mark.parametrize(
-    ("uptime", "second", "restarts"), [(10, member, True), (5, member, False), (10, gone, False)]
-)
-def test_the_last_node_of_a_new_cluster_does_not_wait_for_itself(
-    tmp_path, uptime, second, restarts
-):
-    from aether.generations.alpha.keeper.own_node import OwnNode
-
-    ids = list("abcde")
-    views = [member(i, ids, uptime=20) for i in "acd"] + [stateless("e", ids, uptime=uptime)]
-    look = cluster(*views, gone("b") if second is gone else member("b", ids, uptime=20), ids=ids)
-    config = SimpleNamespace(folder=str(tmp_path), restore=True, lock=str(tmp_path / "lock"))
-    host = SimpleNamespace(me="e", config=config, may_change=lambda _look: False, say=str)
-    host.out_of_balancer = nullcontext
-    assert OwnNode(host).restart_if_out_of_sync(look) is restarts
-
-
+@pytest.mark.parametrize("version", ["1.0.0-alpha", "1.0.0-rc3"])
 @pytest.mark.parametrize("shown_by", ["jar", "node"])
-def test_a_keeper_does_nothing_for_another_release(program, tmp_path, shown_by):
+def test_a_keeper_does_nothing_for_another_release(program, tmp_path, shown_by, version):
     from aether.cluster.look import Look
     from aether.cluster.model import Trouble, View
 
-    jar = node_jar(tmp_path / "a.jar", manifest="1.0.0-rc3" if shown_by == "jar" else "")
-    trouble = Trouble("release", "It runs Aether 1.0.0-rc3.")
+    jar = node_jar(tmp_path / "a.jar", manifest=version if shown_by == "jar" else "")
+    trouble = Trouble("release", f"It runs Aether {version}.")
     own = View("http://n1", "n1", trouble=Trouble("down", "") if shown_by == "jar" else trouble)
     config = SimpleNamespace(member="n1", folder=str(tmp_path), cluster="shop", versions=5, jar=jar)
-    with pytest.raises(program.AetherError, match=r"1\.0\.0-rc3.*leaves it alone"):
+    with pytest.raises(program.AetherError, match=f"{version}.*leaves it alone"):
         program.Keeper(config).tend(None, Look(("n1",), (own,)), True)

@@ -12,8 +12,8 @@ import time
 
 import pytest
 from support.clusters.exact_text import KEY, SHOP, fill, shown
-from support.files.stored_states import STORED
-from support.hosts.keeper_hosts import QUICK, Hosts, keeper_program
+from support.files.stored_states import STORED, write
+from support.hosts.keeper_hosts import Hosts, keeper_program, shorten_waits
 from support.plays.former_release import former_release
 
 pytestmark = pytest.mark.lengthy
@@ -21,11 +21,6 @@ pytestmark = pytest.mark.lengthy
 RELEASE = "ebaede5f"  # 0.14.0
 VALUE = "a\tb\n\U0001f469\u200d\U0001f4bb"
 AS_0_14_READS = "a b \U0001f469\ufffd\U0001f4bb"
-
-
-def shorten_waits(monkeypatch):
-    for name, seconds in QUICK.items():
-        monkeypatch.setattr(name, seconds)
 
 
 @pytest.mark.parametrize("seed", [3, 4])
@@ -37,11 +32,10 @@ def test_keepers_restore_what_they_have_saved(seed, program, tmp_path, monkeypat
             keeper.host.config.options["api_key"] = KEY
         blueprint = fill(hosts.cluster, seed)
         before = shown(hosts.cluster)
-        hosts.cluster.wait(lambda: hosts.active("n3") == 2, "two instances")
         hosts.settle()
         versions = hosts.versions()
         hosts.restart_cluster()
-        hosts.rounds_until(hosts.running, "the restore")
+        hosts.rounds_until(hosts.running)
         hosts.settle()
         assert [shown(hosts.cluster, node) for node in hosts.cluster.ids] == [before] * 3
         assert hosts.versions()["n1"][1] == versions["n1"][1]
@@ -84,7 +78,7 @@ def mixed(program, earlier_files, tmp_path, monkeypatch):
         keepers_of = sys.modules["aether.saving.keepers"].keepers_of
         monkeypatch.setattr(present_keepers, "keepers_of", keepers_of)
         with hosts:
-            hosts.cluster.post("n1", "/api/config", {"key": "text", "value": VALUE})
+            write(hosts.cluster, "/config", {"key": "text", "value": VALUE})
             hosts.fill()
             assert hosts.saved("n1").overrides["text"] == AS_0_14_READS
             yield hosts
@@ -116,14 +110,14 @@ def test_keepers_of_two_releases_do_not_fight(mixed, program, updated):
     assert_calm(mixed, VALUE)
     assert {mixed.saved(node).overrides["text"] for node in updated} == {VALUE}
 
-    mixed.cluster.post("n1", "/api/config", {"key": "greeting", "value": "changed"})
+    write(mixed.cluster, "/config", {"key": "greeting", "value": "changed"})
     assert_calm(mixed, VALUE)
     greetings = [mixed.saved(node).overrides["greeting"] for node in mixed.cluster.ids]
     assert greetings.count("changed") >= 2
 
     # After a power cut, the cluster gets what most keepers have read.
     mixed.restart_cluster()
-    mixed.rounds_until(mixed.running, "the restore")
+    mixed.rounds_until(mixed.running)
     restored = VALUE if len(updated) > 1 else AS_0_14_READS
     assert_calm(mixed, restored)
     assert shown(mixed.cluster)[0]["greeting"] == "changed"

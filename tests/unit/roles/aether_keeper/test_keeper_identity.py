@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import time
 from types import SimpleNamespace
 
 import pytest
@@ -14,16 +13,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Report
 
 
-def test_a_keeper_whose_members_answer_under_other_ids_restarts_nothing(made, program):
-    hosts = made()
+def test_a_keeper_whose_members_answer_under_other_ids_restores_nothing(hosts):
     first, second, third = hosts.cluster.endpoint_list()
     hosts.endpoints = [first, second.replace("n2=", "n3="), third.replace("n3=", "n2=")]
     hosts.start_again("n1")
-    for _round in range(3):
-        with pytest.raises(program.AetherError, match="Correct the inventory, and run keeper"):
-            hosts.keepers["n1"].round()
-        time.sleep(15)
-    assert not hosts.ending()
+    before = hosts.versions()
+    hosts.restart_cluster()
+    assert not hosts.keepers["n1"].round()
+    assert hosts.versions() == before and hosts.cluster.blueprints() == []
 
 
 @pytest.mark.parametrize(
@@ -37,5 +34,5 @@ def test_a_keeper_whose_members_answer_under_other_ids_restarts_nothing(made, pr
 )
 def test_only_a_confirmation_after_the_change_counts(monkeypatch, reports, warns):
     monkeypatch.setattr(saved_change, "ask_keepers", lambda *_asked: dict(enumerate(reports)))
-    session = SimpleNamespace(dialect=SimpleNamespace(SHOWS_STATE=True), endpoints=[])
+    session = SimpleNamespace(endpoints=[])
     assert bool(saved_change.run({"keeper_port": 9186}, session)["warnings"]) is warns

@@ -15,7 +15,7 @@ import tracemalloc
 from pathlib import Path
 
 import pytest
-from support.hosts.keeper_hosts import CART, QUICK, Hosts, keeper_program, newest_path
+from support.hosts.keeper_hosts import CART, Hosts, keeper_program, newest_path, shorten_waits
 
 JAR = "org/example/cart/1.0.0/cart-1.0.0.jar"
 
@@ -33,8 +33,7 @@ def test_a_jar_is_saved_from_the_disk_and_only_a_whole_one_comes_back(tmp_path, 
     on_disk.write_bytes(b"a slice")
     (tmp_path / "program").mkdir()
     with keeper_program(tmp_path / "program") as program:
-        for name, seconds in QUICK.items():
-            monkeypatch.setattr(name, seconds)
+        shorten_waits(monkeypatch)
         with Hosts(program, tmp_path, jars=str(tmp_path / "jars")) as hosts:
             hosts.fill()
             assert list(hosts.saved("n2").artifacts) == [CART]
@@ -56,8 +55,7 @@ def test_the_memory_of_a_keeper_does_not_grow_with_the_jars(tmp_path, monkeypatc
     os.truncate(on_disk, size)
     (tmp_path / "program").mkdir()
     with keeper_program(tmp_path / "program") as program:
-        for name, seconds in QUICK.items():
-            monkeypatch.setattr(name, seconds)
+        shorten_waits(monkeypatch)
         with Hosts(program, tmp_path, jars=str(tmp_path / "jars")) as hosts:
             tracemalloc.start()
             try:
@@ -72,8 +70,7 @@ def test_the_memory_of_a_keeper_does_not_grow_with_the_jars(tmp_path, monkeypatc
 def test_a_renewed_keeper_adds_the_jars_that_its_state_lacks(tmp_path, monkeypatch):
     (tmp_path / "program").mkdir()
     with keeper_program(tmp_path / "program") as program:
-        for name, seconds in QUICK.items():
-            monkeypatch.setattr(name, seconds)
+        shorten_waits(monkeypatch)
         with Hosts(program, tmp_path, jars=str(tmp_path / "jars")) as hosts:
             hosts.fill()
             assert not hosts.saved("n2").artifacts

@@ -53,7 +53,6 @@ def test_no_value_adds_a_line():
     )
     unit = plain["/etc/systemd/system/aether-keeper.service"]
     assert "\nStateDirectory=aether-state\n" in unit
-    assert 'systemctl stop \\"$$2\\"; sleep' in unit
     assert cluster["/etc/systemd/system/aether-keeper.service"] == unit
     assert json.loads(cluster["/etc/aether-keeper/keeper.json"])["cluster"] == EVIL
     assert len(refused) == len(PLACES)
@@ -107,7 +106,5 @@ def test_a_folder_is_made_and_never_taken_from_something_else(tmp_path, monkeypa
     make(str(folder), str(tmp_path))
 
 
-@pytest.mark.parametrize("stop, limit", [(15, 90), (71, 202), ("600", 1260), (0, "infinity")])
-def test_the_keeper_has_time_to_restart_a_node_that_stops_slowly(stop, limit):
-    unit = files_of({"aether_stop_timeout": stop})["/etc/systemd/system/aether-keeper.service"]
-    assert f"\nTimeoutStopSec={limit}\n" in unit
+def test_the_keeper_cannot_start_or_stop_its_node():
+    assert "systemctl" not in files_of({})["/etc/systemd/system/aether-keeper.service"]

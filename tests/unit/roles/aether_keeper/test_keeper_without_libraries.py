@@ -29,7 +29,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     keeper_files,
 )
-from simnode.testing import SimCluster, free_ports
+from simrc4.free_ports import free_ports
+from simrc4.world import SECRET
+from support.files.stored_states import members, write
 from support.hosts.keeper_hosts import SHOP, TOML
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "tools"))
@@ -37,18 +39,20 @@ from environments import python
 
 pytestmark = pytest.mark.processes
 
-SECRET, KEY = "correct horse battery staple", "key-of-the-keeper-4711"
+KEY = "key-of-the-keeper-4711"
 # The API shows only the slices. For the rest, the keeper has to read TOML.
-BLUEPRINT = TOML.replace("instances = 2", "instances = 1") + "[config]\nnames = ['a', 'b']\n"
+BLUEPRINT = TOML + "[config]\nnames = ['a', 'b']\n"
 
 
 @pytest.fixture(scope="module")
-def cluster():
-    with SimCluster(3, secret=SECRET, api_keys={KEY: "ADMIN"}) as made:
-        made.key = KEY
+def cluster(tmp_path_factory):
+    tls = "[cluster]\ntls = true\n[tls]\nauto_generate = true\n"
+    with members(tmp_path_factory.mktemp("members"), toml=tls) as made:
+        made.environ = {"AETHER_API_KEYS": f"{KEY}:keeper::ADMIN"}
         made.start_all()
-        made.post("n1", "/api/config", {"key": note_of(SHOP), "value": as_note(BLUEPRINT)})
-        assert made.request("POST", "n1", "/api/blueprint", BLUEPRINT)[0] == 200
+        assert made.url("n1").startswith("https:")
+        write(made, "/config", {"key": note_of(SHOP), "value": as_note(BLUEPRINT)})
+        write(made, "/blueprints", BLUEPRINT)
         yield made
 
 
@@ -63,11 +67,11 @@ def install(folder, interpreter, cluster):
         "aether_cluster_secret": SECRET,
         "aether_tls": True,
     }
-    members = [{"id": n, "endpoint": e} for n, e in zip(cluster.ids, cluster.endpoint_list())]
-    written = keeper_files(variables, members, "n1")
+    listed = [{"id": n, "endpoint": e} for n, e in zip(cluster.ids, cluster.endpoint_list())]
+    written = keeper_files(variables, listed, "n1")
     files = {Path(file["path"]).name: text_of(file) for file in written}
     config = json.loads(files["keeper.json"])
-    for name in ("folder", "jars", "jar", "maintenance", "lock", "node_run", "start_environment"):
+    for name in ("folder", "jars", "jar", "maintenance", "lock", "node_run"):
         config[name] = str(folder / name)
     for name in ("folder", "etc"):
         (folder / name).mkdir()
@@ -95,6 +99,6 @@ def test_it_saves_a_whole_blueprint_over_tls_with_a_key(cluster, tmp_path, versi
 
     with subprocess.Popen(command, env=environment) as keeper:
         try:
-            cluster.wait(is_saved, "the keeper to save the blueprint")
+            cluster.until(is_saved, 3000.0)
         finally:
             keeper.kill()

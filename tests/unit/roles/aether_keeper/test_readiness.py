@@ -11,10 +11,13 @@ import time
 from contextlib import ExitStack
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
+)
 from client import failure
-from simnode.testing import SimCluster
-from support.files.slice_jars import slice_jar
-from support.hosts.keeper_hosts import CART, TOML, Hosts, keeper_program
+from support.clusters.rc4_members import FiveMembers
+from support.files.stored_states import members
+from support.hosts.keeper_hosts import Hosts, keeper_program
 
 
 @pytest.fixture(scope="module")
@@ -26,7 +29,7 @@ def program(tmp_path_factory):
 @pytest.fixture
 def hosts(program, tmp_path, monkeypatch):
     monkeypatch.setattr("keeper.readiness.CACHED_FOR", 0.0)
-    with Hosts(program, tmp_path, SimCluster(3)) as made:
+    with Hosts(program, tmp_path) as made:
         yield made
 
 
@@ -64,36 +67,41 @@ def test_the_others_stay_ready_without_their_leader(hosts):
 
     def another_leads():
         answers.update([why_not(hosts, "n2"), why_not(hosts, "n3")])
-        return hosts.cluster.get("n2", "/api/status")["leader"] == "n2"
+        return hosts.cluster.running["n2"].leader == "n2-1"
 
     hosts.cluster.kill("n1")
-    hosts.cluster.wait(another_leads, "an election")
+    hosts.cluster.until(another_leads)
     assert answers == {""} and "not running" in why_not(hosts, "n1")
 
 
-def test_a_member_that_is_out_of_sync_has_no_routes(hosts):
-    cluster = hosts.cluster
-    jar = slice_jar(hosts.folder / "cart", CART, routes=[("GET", "/cart", "public")]).read_bytes()
-    cluster.request("PUT", "n1", "/repository/org/example/cart/1.0.0/cart-1.0.0.jar", jar)
-    cluster.post("n1", "/api/blueprint", TOML)
-    cluster.wait(lambda: hosts.active("n3") == 2, "two instances")
-    assert why_not(hosts, "n3") == ""
-    cluster.stop("n3")
-    cluster.start("n3", out_of_sync_starts=1)
-    cluster.wait(lambda: hosts.is_ready("n3"), "n3 to call itself ready")
-    assert "no routes" in why_not(hosts, "n3")
+@pytest.mark.lengthy
+def test_a_member_without_the_routes_of_the_others_goes_out(program, tmp_path, monkeypatch):
+    monkeypatch.setattr("keeper.readiness.CACHED_FOR", 0.0)
+    with Hosts(program, tmp_path, FiveMembers(tmp_path)) as hosts:
+        cluster = hosts.cluster
+        cluster.task(deploy, **cluster.build("1.0.0"))
+        idle = next(node for node in cluster.ids if not cluster.running[node].loaded)
+        assert why_not(hosts, idle) == ""
+        cluster.switch(idle, forgets_routes=True)
+        assert "no routes" in why_not(hosts, idle)
 
 
-def test_a_rejected_key_takes_nobody_out(hosts):
-    for node in hosts.cluster.nodes.values():
-        node.settings.keys = {"another-key-0123456789": "ADMIN"}
-    assert hosts.cluster.request("GET", "n1", "/api/status")[0] == 401
-    assert why_not(hosts, "n1") == ""
+def test_a_member_without_a_majority_goes_out(hosts):
+    hosts.cluster.switch("n3", never_halts=True)
+    hosts.cluster.cut("n3")
+    hosts.cluster.until(lambda: not hosts.cluster.running["n3"].has_majority)
+    assert "no quorum" in why_not(hosts, "n3") and why_not(hosts, "n1") == ""
+
+
+def test_a_rejected_key_takes_nobody_out(program, tmp_path):
+    with Hosts(program, tmp_path, members(tmp_path, toml="")) as hosts:
+        assert hosts.cluster.request("n1", "GET", "/api/v1/slices", headers={}).status == 401
+        assert why_not(hosts, "n1") == ""
 
 
 def test_a_node_that_hangs_goes_out_after_a_while_and_alone(hosts, monkeypatch):
     assert why_not(hosts, "n1") == why_not(hosts, "n2") == ""
-    hosts.cluster.set("n2", hang=True)
+    hosts.cluster.switch("n2", hang=True)
     assert why_not(hosts, "n2") == why_not(hosts, "n1") == ""
     monkeypatch.setattr("keeper.readiness.HANGS_AFTER", 0.1)
     assert "does not answer" in why_not(hosts, "n2")

@@ -8,17 +8,18 @@ import time
 
 import pytest
 from client import failure
+from support.files.stored_states import write
 from support.hosts.keeper_hosts import CART, TOML
 
 MAIL = "org.example:mail:1.0.0"
+NEVER = 1e6  # seconds
 RESTORING = "the state is being restored"
 
 
-@pytest.fixture
-def hosts(made, monkeypatch):
+@pytest.fixture(autouse=True)
+def quick_checks(program, monkeypatch):
     monkeypatch.setattr("keeper.readiness.CACHED_FOR", 0.0)
     monkeypatch.setattr("keeper.restore_watch.COMPLETE_AFTER", 0.5)
-    return made()
 
 
 def reasons(hosts):
@@ -30,26 +31,21 @@ def all_wait(hosts):
     return all(RESTORING in reason for reason in reasons(hosts))
 
 
-def set_on_all(hosts, **switches):
-    for node in hosts.cluster.ids:
-        hosts.cluster.set(node, **switches)
-
-
 def apply(hosts, artifact):
     """Send a blueprint, as a playbook does."""
     name = "shop" if artifact == CART else "post"
-    hosts.cluster.post("n1", "/api/blueprint", TOML.replace(CART, artifact).replace("shop", name))
+    write(hosts.cluster, "/blueprints", TOML.replace(CART, artifact).replace("shop", name))
 
 
 def wait_until_running(hosts, *artifacts):
-    hosts.cluster.wait(lambda: hosts.running() == set(artifacts), "the slices", 15)
+    hosts.cluster.until(lambda: hosts.running() == set(artifacts), 750)
     time.sleep(0.1)  # until all members show it
 
 
 @pytest.mark.lengthy
 def test_no_member_is_ready_before_the_keepers_have_restored_the_slices(hosts):
     hosts.restart_cluster()
-    set_on_all(hosts, slice_delay=500.0)
+    hosts.cluster.switch_all(slice_delay=500.0)
     assert all_wait(hosts)
     hosts.settle()
     assert not hosts.running() and all_wait(hosts)
@@ -65,9 +61,9 @@ def test_a_playbook_restores_one_blueprint_after_the_other(hosts):
     apply(hosts, CART)
     wait_until_running(hosts, CART)
     assert all_wait(hosts)
-    set_on_all(hosts, slice_delay=100.0)
+    hosts.cluster.switch_all(slice_delay=100.0)
     apply(hosts, MAIL)
-    hosts.cluster.wait(lambda: MAIL in str(hosts.cluster.get("n3", "/api/slices")), "its target")
+    hosts.cluster.until(lambda: MAIL in hosts.cluster.active())
     assert all_wait(hosts)
     time.sleep(0.6)
     assert all_wait(hosts)
@@ -79,17 +75,17 @@ def test_a_playbook_restores_one_blueprint_after_the_other(hosts):
 
 def test_a_slice_that_never_starts_keeps_the_others_out_only_for_a_while(hosts, monkeypatch):
     hosts.restart_cluster()
-    set_on_all(hosts, slice_retry="mail")
     assert all_wait(hosts)
     apply(hosts, CART)
-    apply(hosts, MAIL)
     wait_until_running(hosts, CART)
+    hosts.cluster.switch_all(slice_delay=NEVER)
+    apply(hosts, MAIL)
     assert all_wait(hosts)
     with monkeypatch.context() as patch:
         patch.setattr("keeper.restore_watch.GIVES_UP_AFTER", 0.0)
         assert not any(reasons(hosts))
     apply(hosts, MAIL.replace("1.0.0", "2.0.0"))
-    hosts.cluster.wait(lambda: "mail:2" in str(hosts.cluster.get("n3", "/api/slices")), "a target")
+    hosts.cluster.until(lambda: "mail:2" in str(hosts.cluster.active()))
     assert not any(reasons(hosts)), "a later deployment takes no member out"
 
 
@@ -102,7 +98,7 @@ def test_a_host_without_the_state_waits_too(hosts):
 
 
 def test_restarts_of_a_keeper_or_of_one_node_take_nobody_out(hosts):
-    set_on_all(hosts, slice_retry="mail")
+    hosts.cluster.switch_all(slice_delay=NEVER)
     apply(hosts, MAIL)
     hosts.start_again("n1")
     hosts.restarted("n2")

@@ -219,11 +219,6 @@ CROWDED = replace(SERVING, counts={"g:cart:1": 2}, declared={"g:cart:1": 2})
     [
         (side("blue", "active"), side("green", "active"), "uninstall with -e aether_group=green"),
         (
-            side("blue", "active", foreign=["a unit"]),
-            side("green", NEW),
-            "adopt with -e aether_group=blue",
-        ),
-        (
             side("blue", "active", "active", survey=CROWDED),
             side("green", NEW),
             "scale_slices with -e aether_group=blue -e aether_artifact=g:cart:1"
@@ -243,22 +238,22 @@ def test_the_plan_names_what_runs_twice_and_what_is_lost():
         Manifest("g:cart:1", (Resource("StreamPublisher", "streams.orders"),)),
         Manifest("g:tax:1", (Resource("SqlConnector", "database"),)),
     ]
-    twice, lost, unknown = checks.side_effects(slices, ["g:old:1"])
+    twice, lost, unknown, *_others = checks.side_effects(slices, ["g:old:1"])
     assert twice.endswith(": mail.")
     assert lost.endswith(": streams.orders of cart.")
     assert "of old cannot be read" in unknown
 
 
-def test_the_plan_names_what_stays_on_a_source_of_rc4():
+def test_the_plan_names_what_stays_on_the_source():
     slices = [
         Manifest("g:mail:1", only_answers=False, subscriptions=(Handler("orders", "onOrder"),)),
         Manifest("g:pay:1", (Resource("IdempotencyMethodInterceptor", ""),)),
     ]
-    _twice, topics, records, keys = checks.side_effects(slices, [], is_rc4=True)
+    _twice, topics, records, keys = checks.side_effects(slices, [])
     assert "durable topic" in topics and topics.endswith(": orders.")
     assert "Idempotency" in records and records.endswith(": pay.")
     assert "through the API" in keys
-    assert len(list(checks.left_on_rc4())) == 3
+    assert len(list(checks.left_on_source())) == 3
 
 
 def test_nothing_is_copied_or_deployed_after_a_failed_check_of_the_target():

@@ -79,7 +79,7 @@ class Nodes:
 
 @pytest.fixture
 def options(tmp_path):
-    planned = Rehearsal({}, "rc4")
+    planned = Rehearsal({})
     planned.folder = str(tmp_path)
     return planned.options()
 
@@ -165,15 +165,9 @@ def test_nodes_that_never_answer_make_no_row_of_a_cluster_good(rehearse):
     assert results(rehearse(hang=True), "good") == ["adapter", "broken_file"]
 
 
-def test_april_gets_three_nodes_and_no_adapter():
-    options = Rehearsal({}, "v1").options()
-    assert [node["name"] for node in options["nodes"]] == ["n1", "n2", "n3"]
-    assert not options["adapter"]
-
-
 def test_a_row_without_evidence_or_with_a_crash_is_bad(rehearse):
     rows = [Row("silent", "", lambda cluster: ""), Row("crash", "", lambda cluster: {}["key"])]
-    with mock.patch.dict(rehearsal.ROWS, rc4=rows):
+    with mock.patch.object(rehearsal, "ROWS", rows):
         assert rehearse()["not_good"] == ["silent", "crash"]
 
 
@@ -184,7 +178,5 @@ def test_a_node_that_cannot_start_shows_its_last_words(rehearse, options):
     assert "refusing to start" in form["evidence"]
 
 
-@pytest.mark.parametrize(("api", "has_tls"), [("rc4", True), ("v1", False)])
-def test_only_nodes_that_can_form_with_tls_get_it(api, has_tls):
-    nodes = Rehearsal({}, api).options()["nodes"]
-    assert {node["tls"] for node in nodes} == {has_tls}
+def test_all_nodes_have_tls(options):
+    assert {node["tls"] for node in options["nodes"]} == {True}

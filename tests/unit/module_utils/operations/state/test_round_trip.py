@@ -20,9 +20,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.fingerpri
     not_from,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import State
-from simnode.testing import SimCluster
 from support.clusters.exact_text import KEY, PIECES, SHOP, fill, shown
 from support.clusters.fakes import parameters
+from support.files.stored_states import members
 
 pytestmark = pytest.mark.lengthy
 
@@ -43,25 +43,22 @@ def task(operation, cluster, **options):
 @pytest.mark.parametrize("seed", range(3))
 def test_a_playbook_restores_what_it_has_saved(seed, tmp_path):
     path = str(tmp_path / "saved")
-    with SimCluster(3) as cluster:
-        cluster.start_all()
+    with members(tmp_path).start_all() as cluster:
         blueprint = fill(cluster, seed)
         before = shown(cluster)
         task(state, cluster, state="saved", path=path)
     assert saved.read(path).text(SHOP) == blueprint
-    assert len(list(tmp_path.rglob("*.*"))) == 3  # no name has become a file
-    with SimCluster(3) as cluster:
-        cluster.start_all()
+    assert len(list((tmp_path / "saved").rglob("*.*"))) == 3  # no name has become a file
+    with members(tmp_path).start_all() as cluster:
         task(state, cluster, path=path)
         assert [shown(cluster, node) for node in cluster.ids] == [before] * 3
         assert not task(state, cluster, path=path)["changed"]
 
 
-def test_settings_are_compared_exactly():
+def test_settings_are_compared_exactly(tmp_path):
     config = {f"app.p{number}": piece for number, piece in enumerate(PIECES[:20])}
     config["app.all"] = "".join(PIECES)
-    with SimCluster(3) as cluster:
-        cluster.start_all()
+    with members(tmp_path).start_all() as cluster:
         result = task(settings, cluster, config=config)
         assert shown(cluster)[0] == config
         assert result["settings"]["config"]["app.p0"] == "\t"

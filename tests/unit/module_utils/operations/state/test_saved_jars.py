@@ -7,132 +7,124 @@
 from __future__ import annotations
 
 import shutil
-import zipfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
-    applying,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
     blueprint,
     deploy,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
+    state,
+    state_info,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from simnode.testing import SimCluster
-from support.clusters.fakes import parameters
+from support.clusters.fakes import run
 from support.files.slice_jars import slice_jar
-from support.hosts.disks import LocalDisks, run, start
+from support.files.stored_states import APP, GREETER, members
 
-NAME = "com.example:greeter:1.0.0"
-WANTED = {"id": "com.example:app:1.0.0", "slices": [{"artifact": NAME, "instances": 3}]}
-TODAY, FORMER = '"local", "builtin"', '"builtin", "local"'
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
+
+DISK_FIRST, CLUSTER_FIRST = '"local", "builtin"', '"builtin", "local"'
 
 
 @pytest.fixture
 def jar(tmp_path):
-    with zipfile.ZipFile(tmp_path / "greeter.jar", "w") as archive:
-        archive.writestr("text", "one")
-    return tmp_path / "greeter.jar"
+    return slice_jar(tmp_path / "greeter.jar", GREETER)
 
 
-def on_disk(disks, node):
-    return Path(disks.folders[node].path, path_of(NAME))
+def on_disk(cluster, node):
+    return Path(cluster.hosts.folders[node].path, path_of(GREETER))
 
 
-def release(cluster, disks, jar):
-    run(artifact, cluster, disks, artifact=NAME, src=str(jar))
-    run(blueprint, cluster, disks, stable_for=0.1, **WANTED)
+def release(cluster, jar):
+    cluster.task(artifact, artifact=GREETER, src=str(jar))
+    slices = [{"artifact": GREETER, "instances": 3}]
+    cluster.task(blueprint, id=APP, slices=slices, stable_for=0.1)
 
 
-def save(cluster, disks, path):
-    return run(state, cluster, disks, state="saved", path=str(path), allow=["blueprint"])
+def save(cluster, path):
+    return cluster.task(state, state="saved", path=str(path))
 
 
-@pytest.mark.parametrize(("before", "after"), [(TODAY, TODAY), (FORMER, TODAY), (TODAY, FORMER)])
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [(DISK_FIRST, DISK_FIRST), (CLUSTER_FIRST, DISK_FIRST), (DISK_FIRST, CLUSTER_FIRST)],
+)
 def test_a_saved_state_rebuilds_a_cluster_on_fresh_hosts(tmp_path, jar, before, after):
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path / "old", cluster.ids)
-        start(cluster, disks, before)
-        release(cluster, disks, jar)
-        disks.down = {"n1"}
-        assert "no JAR" not in save(cluster, disks, tmp_path / "saved")["msg"]
-    assert saved.read(str(tmp_path / "saved")).jars[NAME].read_bytes() == jar.read_bytes()
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path / "fresh", cluster.ids)
-        start(cluster, disks, after)
-        done = run(state, cluster, disks, path=str(tmp_path / "saved"))
+    path = str(tmp_path / "saved")
+    with members(tmp_path / "old", before).start_all() as cluster:
+        release(cluster, jar)
+        cluster.hosts.down = {"n1"}
+        assert "no JAR" not in save(cluster, path)["msg"]
+    assert saved.read(path).jars[GREETER].read_bytes() == jar.read_bytes()
+
+    with members(tmp_path / "fresh", after).start_all() as cluster:
+        done = cluster.task(state, path=path)
         assert "Every slice is active" in done["msg"]
-        assert all(on_disk(disks, node).is_file() for node in cluster.ids)
-        assert ("PUT" in [a["method"] for a in done["actions"]]) == (after == FORMER)
+        assert all(on_disk(cluster, node).is_file() for node in cluster.ids)
+        assert ("PUT" in [a["method"] for a in done["actions"]]) == (after == CLUSTER_FIRST)
         # As a keeper, which uploads nothing that the members read from their disks.
-        assert after == FORMER or not run(state, cluster, None, path=done["path"])["changed"]
+        assert not run(state, cluster, path=path)["changed"]
 
 
-def test_a_state_without_a_jar_says_so_and_is_refused_where_no_host_has_it(tmp_path, jar):
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path, cluster.ids)
-        start(cluster, disks)
-        release(cluster, disks, jar)
-        disks.down = set(cluster.ids)
-        for reach, name, why in (
-            (disks, "saved", "cannot be reached"),
-            (disks, "saved", "into a new directory"),
-            (None, "other", "does not reach the disks"),
-        ):
-            done = save(cluster, reach, tmp_path / name)
-            assert done["missing_jars"] == [NAME] and why in done["warnings"][0]
-        disks.down = set()
-        run(blueprint, cluster, disks, id=WANTED["id"], state="absent", stable_for=0.1)
-        shutil.rmtree(tmp_path / "hosts")
-        with pytest.raises(AetherError) as caught:
-            run(state, cluster, disks, path=str(tmp_path / "saved"))
-        assert [r["code"] for r in caught.value.data["refusals"]] == ["artifact"]
-        assert not caught.value.data["result"]["actions"]
+@pytest.fixture
+def without_jar(tmp_path, jar):
+    """A cluster whose state was saved while no host could be reached."""
+    with members(tmp_path).start_all() as cluster:
+        release(cluster, jar)
+        cluster.hosts.down = set(cluster.ids)
+        done = save(cluster, tmp_path / "saved")
+        assert done["missing_jars"] == [GREETER] and "cannot be reached" in done["warnings"][0]
+        cluster.hosts.down = set()
+        yield cluster
 
 
-def test_a_cluster_that_asks_its_own_repository_first_needs_no_ssh(tmp_path, jar):
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path, cluster.ids)
-        start(cluster, disks, FORMER)
-        disks.down = set(cluster.ids)
-        release(cluster, disks, jar)
-        save(cluster, disks, tmp_path / "saved")
-    assert list(saved.read(str(tmp_path / "saved")).jars) == [NAME]
+def test_a_state_without_a_jar_says_so(without_jar, tmp_path):
+    assert "into a new directory" in save(without_jar, tmp_path / "saved")["warnings"][0]
+    done = run(state, without_jar, state="saved", path=str(tmp_path / "other"))
+    assert done["missing_jars"] == [GREETER] and "does not reach the disks" in done["warnings"][0]
 
 
-def test_an_upload_that_the_members_will_not_find_has_a_warning(tmp_path, jar):
-    with SimCluster(3) as cluster:
-        start(cluster, LocalDisks(tmp_path, cluster.ids))
-        for _run in ("first", "again"):
-            done = run(artifact, cluster, None, artifact=NAME, src=str(jar))
-            assert "aether_repositories: [builtin, local]" in done["not_on_disks"]
+def test_a_state_without_a_jar_needs_one_host_that_has_it(without_jar, tmp_path, jar):
+    cluster = without_jar.start_all()
+    path = str(tmp_path / "saved")
+    for node in cluster.ids:
+        on_disk(cluster, node).unlink()
+    error = cluster.refusal(state, path=path)
+    assert [refusal["code"] for refusal in error.data["refusals"]] == ["artifact"]
+    assert not error.data["result"]["actions"]
+    shutil.copy(jar, on_disk(cluster, "n2"))
+    assert cluster.task(state, path=path)["changed"]
+    assert cluster.active() == {GREETER: 3} and cluster.task(state_info, path=path)["equal"]
+
+
+def test_a_jar_on_no_host_may_be_in_a_remote_repository(without_jar, tmp_path):
+    with members(tmp_path / "fresh", '"local", "remote:central"').start_all() as cluster:
+        done = cluster.task(state, path=str(tmp_path / "saved"), check_mode=True)
+        assert "Would be restored" in done["msg"]
+
+
+def test_a_jar_in_the_clusters_repository_is_saved_without_ssh(tmp_path, jar):
+    with members(tmp_path, CLUSTER_FIRST).start_all() as cluster:
+        release(cluster, jar)
+        cluster.hosts.down = set(cluster.ids)
+        save(cluster, tmp_path / "saved")
+    assert list(saved.read(str(tmp_path / "saved")).jars) == [GREETER]
 
 
 def test_what_deploy_has_released_comes_back_without_the_files(tmp_path):
-    """Each version has a new id, a repair has set other numbers, and the autoscaler went back."""
-    text = 'id = "com.example:app:{0}"\n[[slices]]\nartifact = "com.example:greeter:{0}"\n'
-    new, file = "com.example:greeter:1.1.0", tmp_path / "app.toml"
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path / "old", cluster.ids)
-        start(cluster, disks)
+    """Each version has a new id."""
+    path = str(tmp_path / "saved")
+    with members(tmp_path / "old", artifacts="").start_all() as cluster:
         for version in ("1.0.0", "1.1.0"):
-            slice_jar(tmp_path / ("greeter-%s.jar" % version), "com.example:greeter:" + version)
-            file.write_text(text.format(version) + "instances = 2\n")
-            run(deploy, cluster, disks, src=str(file), min_healthy_time=0.1, stand_in=False)
-        with Session(parameters(state, path="", endpoints=cluster.endpoint_list())) as session:
-            leader = session.look().leader
-            assert applying.apply_again(session, {new: [3, 2]}, {new: "A repair."})
-        given = {"state": "saved", "blueprint_files": [str(file)]}
-        assert run(state, cluster, disks, path=str(tmp_path / "given"), **given)["changed"]
-        cluster.autoscale(leader, NAME, 3)
-        done = run(state, cluster, disks, state="saved", path=str(tmp_path / "saved"))
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path / "fresh", cluster.ids)
-        start(cluster, disks)
-        assert run(state, cluster, disks, path=done["path"])["state"]["counts"] == {new: 3}
+            options = cluster.build(version)
+            cluster.task(deploy, **options)
+        given = {"state": "saved", "blueprint_files": [options["src"]]}
+        assert cluster.task(state, path=str(tmp_path / "given"), **given)["changed"]
+        save(cluster, path)
+    with members(tmp_path / "fresh", artifacts="").start_all() as cluster:
+        cluster.task(state, path=path)
+        assert cluster.active() == {"org.example:cart:1.1.0": 3}

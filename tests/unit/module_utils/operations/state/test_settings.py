@@ -9,18 +9,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import settings
-from simnode.testing import SimCluster
 from support.clusters.fakes import run
 
 API = "org.pragmatica.aether.api"
-
-
-@pytest.fixture(scope="module")
-def three():
-    """One cluster; each test has settings of its own."""
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        yield cluster
 
 
 def put(cluster, **given):
@@ -28,7 +19,7 @@ def put(cluster, **given):
 
 
 def shown(cluster, key):
-    return [cluster.get(node, "/api/config/overrides").get(key) for node in cluster.ids]
+    return [cluster.get(node, "/config/overrides").get(key) for node in cluster.ids]
 
 
 def test_an_override_is_set_once_and_removed(three):
@@ -43,12 +34,10 @@ def test_an_override_is_set_once_and_removed(three):
     assert not put(three, config={"app.a": None})["changed"]
 
 
-def test_an_override_for_one_node(three):
-    assert put(three, config={"app.b": 5}, node="n2")["changed"]
-    assert shown(three, "app.b") == [None, "5", None]
-    assert not put(three, config={"app.b": 5}, node="n2")["changed"]
-    assert put(three, config={"app.b": None}, node="n2")["changed"]
-    assert shown(three, "app.b") == [None] * 3
+def test_an_override_for_one_node_is_refused(three):
+    with pytest.raises(AetherError, match="into aether_config of that host") as caught:
+        put(three, config={"app.b": 5}, node="n2")
+    assert caught.value.kind == "cannot" and shown(three, "app.b") == [None] * 3
 
 
 def test_a_logging_level(three):
@@ -71,8 +60,6 @@ def test_a_secret_is_never_returned(three):
         {"config": {"a": ""}},
         {"config": {"app": {"greet": {"text": "Hello"}}}},
         {"logging": {API: "LOUD"}},
-        {"node": "n9", "config": {"a": 1}},
-        {"node": "n1", "logging": {API: "INFO"}},
     ],
 )
 def test_bad_input_is_refused(three, given):

@@ -9,15 +9,14 @@ from __future__ import annotations
 import json
 import re
 import shutil
-from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
     predictions,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
-    intents,
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     plan_info,
@@ -30,49 +29,40 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving import sa
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import summary
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from simnode.testing import SimCluster
 from stored import record
 from support.clusters.fakes import host, run
-from support.clusters.rc4_members import Members
+from support.clusters.rc4_members import FiveMembers, Members
 from support.clusters.rc4_tasks import paused
-from support.files.stored_states import CART, CHECKOUT, GREETER, SHOP, STORED, restore, whole
-from support.hosts import disks
+from support.files.stored_states import APP, CART, GREETER, SHOP, STORED, whole
 
 pytestmark = pytest.mark.usefixtures("quick_retries")
 
-LATEST = "latest"
-RELEASES = sorted(path.name for path in STORED.iterdir() if path.is_dir() and path.name[0] != "_")
 STATES = sorted(path.parent for path in STORED.glob("*/*/manifest.json"))
-FIRST = {
-    "blueprints": {SHOP: {CART: 2, CHECKOUT: 3}},
-    "counts": {CART: (2, 1), CHECKOUT: (3, 2)},
-    "thresholds": {
-        "cpu.usage": {"warning": 0.6, "critical": 0.8},
-        "heap.usage": {"warning": 0.7, "critical": 0.85},
-    },
-    "levels": {},
-    "overrides": {},
-    "jars": {CART: "89698b928f4c77ec1819baa502535e2be8c7aaae"},
-}
-SECOND = {
-    "blueprints": {SHOP: {CART: 2}, "com.example:app:1.0.0": {GREETER: 1}},
-    "counts": {CART: (3, 1), GREETER: (1, 1)},
-    "thresholds": {"cpu.usage": {"warning": 0.6, "critical": 0.8}},
+OF_RC4 = [STORED / "0.8.0" / "paused_task", *record.NEWEST.iterdir()]
+OF_APRIL = [path for path in STATES if path not in OF_RC4]
+RELEASES = sorted({path.parent.name for path in STATES})
+FIRST_RELEASE = "d36db00"
+HIDDEN = {"shop.password": "again"}
+SETTINGS = {
+    "thresholds": {"cpu.usage": (0.6, 0.8)},
     "levels": {"org.example": "DEBUG"},
     "overrides": {"greeting": "hello", "shop.password": "***REDACTED***"},
-    "jars": {GREETER: "89698b928f4c77ec1819baa502535e2be8c7aaae"},
 }
 
 
-def expected(release):
-    return FIRST if release == "d36db00" else SECOND
+def name_of(path):
+    return f"{path.parent.name}/{path.name}"
 
 
-@pytest.fixture
-def cluster():
-    """Three nodes that do not run yet."""
-    with SimCluster(3, artifacts="") as made:
-        yield made
+def settings_in(path):
+    """What the cluster had when this state was saved."""
+    if path.name == "after_deploy":
+        defaults = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.7, 0.85)}
+        return {"thresholds": defaults, "levels": {}, "overrides": {}}
+    if path.parent.name == FIRST_RELEASE:
+        thresholds = {"cpu.usage": (0.6, 0.8), "heap.usage": (0.7, 0.85)}
+        return {"thresholds": thresholds, "levels": {}, "overrides": {}}
+    return SETTINGS
 
 
 def own_copy(release, name, folder, cluster):
@@ -80,70 +70,102 @@ def own_copy(release, name, folder, cluster):
     path = folder / "states" / name
     shutil.copytree(STORED / release / name, path)
     manifest = json.loads((path / "manifest.json").read_text(encoding="utf-8"))
-    manifest["endpoints"] = list(cluster.endpoints.values())
+    manifest["endpoints"] = [cluster.url(node) for node in cluster.ids]
     (path / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
     return path
 
 
-@pytest.mark.parametrize("release", RELEASES)
-def test_a_state_of_each_release_is_read_whole(release):
-    """The next test puts back the one of a full restart."""
-    state = saved.read(str(STORED / release / "save_state"))
-    for path in (STORED / release).glob("full_restart"):
-        of_restart = saved.read(str(path))
-        assert state.state == of_restart.state
-        assert all(state.text(b.id) == of_restart.text(b.id) for b in state.state.blueprints)
-    entries = saved.listing(str(STORED / release))
-    (listed,) = [entry for entry in entries if entry["path"] == state.path]
-    assert listed["complete"] and listed["ids"] == ["n1", "n2", "n3"] and not listed["why"]
+@pytest.mark.parametrize("path", STATES, ids=name_of)
+def test_each_state_opens_whole(path):
+    found = saved.read(str(path))
+    assert found.state.blueprints
+    assert all(kept.id in found.text(kept.id) for kept in found.state.blueprints)
+    assert len(found.jars) == len(list(path.glob("artifacts/*"))) > 0
+    (listed,) = [entry for entry in saved.listing(str(path.parent)) if entry["path"] == str(path)]
+    assert listed["complete"] and listed["ids"][:3] == ["n1", "n2", "n3"] and not listed["why"]
+    if path.name == "full_restart":
+        assert found.state == saved.read(str(path.parent / "save_state")).state
 
 
-@pytest.mark.parametrize("release", RELEASES)
-def test_an_interrupted_full_restart_of_each_release_continues(cluster, tmp_path, release):
-    """All nodes are down. The first release has told the hosts nothing, so only its state tells."""
-    is_first, folder = release == "d36db00", tmp_path / "controller"
-    path = own_copy(release, "full_restart" if is_first else "save_state", tmp_path, cluster)
-    name = "" if is_first else path.name
-    hosts = [host(cluster, node, active=False, full_restart=name) for node in cluster.ids]
-    options = {"hosts": hosts, "state_dir": str(path.parent), "on_refusal": "report"}
-    other = run(plan_info, cluster, change="start", **options)["plan"]
-    assert [r["code"] for r in other["refusals"]] == ["interrupted"] and other["steps"] == []
+@pytest.mark.parametrize(
+    "path",
+    [pytest.param(p, marks=() if "latest" in p.parts else pytest.mark.lengthy) for p in OF_APRIL],
+    ids=name_of,
+)
+def test_a_state_of_april_gives_its_settings_and_names_what_to_rebuild(tmp_path, path):
+    names = sorted(kept.id.rpartition(":")[0] for kept in saved.read(str(path)).state.blueprints)
+    options = {"path": str(path), "overrides": HIDDEN, "stable_for": 0.0}
+    with Members(tmp_path).start_all() as cluster:
+        planned = cluster.task(state, check_mode=True, **options)
+        done = cluster.task(state, **options)
+        assert whole(cluster, "n2") == {"blueprints": {}, "counts": {}, **settings_in(path)}
+        assert not cluster.task(state, **options)["changed"]
+    assert not list(tmp_path.rglob("*.jar")), "the rebuilt JARs may have the same versions"
+    (warning,) = done["warnings"]
+    assert f"{', '.join(names)}. Rebuild these applications" in warning
+    assert warning in done["msg"] and warning in planned["msg"]
+    assert "Every slice is active" not in done["msg"]
 
-    place = dict(directory=str(path.parent), temporary=True, folder=str(folder))
-    found = run(state_info, cluster, hosts=hosts, **place)
-    assert found["path"] == found["unfinished"] == str(path if is_first else folder / path.name)
-    assert found["phase"] and found["saved"][0]["ids"] == cluster.ids
-    if not is_first:
-        assert found["fetch_from"] == "host-n1"
-        packed = saved.pack(str(path), str(tmp_path))
-        saved.unpack(Path(packed), found["path"])
-    plan = run(plan_info, cluster, change="full_restart", phase=found["phase"], **options)["plan"]
-    assert [step["action"] for step in plan["steps"]] == ["form"] * 3 and not plan["save"]
-    cluster.start_all(toml=record.NODE)
-    assert "Not restored" not in restore(cluster, found["path"])["msg"]
+
+@pytest.mark.lengthy
+def test_a_state_of_april_leaves_a_rebuilt_application_alone(tmp_path):
+    with Members(tmp_path).start_all() as cluster:
+        cluster.task(deploy, **cluster.build("2.0.0"))
+        before = whole(cluster)
+        path = STORED / "0.7.0" / "after_deploy"
+        assert not cluster.task(state, path=str(path), overwrite=True)["changed"]
+        assert whole(cluster) == before
+
+
+@pytest.mark.parametrize("name", ["save_state", "keeper"])
+def test_a_state_that_0_15_0_has_saved_on_rc4_restores_whole(tmp_path, name):
+    path = STORED / "0.15.0" / name
+    values = json.loads((path / "state.json").read_text(encoding="utf-8"))["values"]
+    with FiveMembers(tmp_path).start_all() as cluster:
+        done = cluster.task(state, path=str(path), overrides=HIDDEN)
+        assert "Every slice is active." in done["msg"] and "Not restored" not in done["msg"]
+        assert whole(cluster, "n4") == {
+            **SETTINGS,
+            "blueprints": {SHOP: {CART: 3}, APP: {GREETER: 5}},
+            "counts": {CART: (4, 2), GREETER: (5, 4)},
+            "overrides": {**SETTINGS["overrides"], **values},
+        }
+        assert cluster.active() == {CART: 4, GREETER: 5} and paused(cluster) == ["bill"]
+        assert not cluster.task(state, path=str(path), overrides=HIDDEN)["changed"]
+    jars = {jar.read_bytes() for jar in path.rglob("*.jar")}
     for node in cluster.ids:
-        assert whole(cluster, node) == expected(release)
+        assert {jar.read_bytes() for jar in (tmp_path / "hosts" / node).rglob("*.jar")} == jars
 
 
-def test_a_deployed_and_scaled_application_of_0_7_0_restores(tmp_path):
-    """0.7.0 has deployed shop in two versions, scaled cart to 2, and saved it with its notes."""
-    cart = "org.example:cart:1.1.0"
-    with SimCluster(3) as cluster:
-        hosts = disks.LocalDisks(tmp_path, cluster.ids)
-        disks.start(cluster, hosts)
-        path = own_copy("0.7.0", "after_deploy", tmp_path, cluster)
-        options = {"path": str(path), "stable_for": 0.1, "folder": str(tmp_path)}
-        assert "Every slice is active." in disks.run(state, cluster, hosts, **options)["msg"]
-        shown = whole(cluster, "n2")
-        assert shown["blueprints"] == {SHOP: {cart: 2}} and shown["counts"] == {cart: (2, 2)}
-        assert shown["overrides"].keys() == saved.read(str(path)).state.overrides.keys() != set()
-        assert not disks.run(state, cluster, hosts, **options)["changed"]
+@pytest.mark.parametrize("release", RELEASES)
+def test_an_interrupted_full_restart_of_each_release_continues(tmp_path, release):
+    """All nodes are down. The first release has told the hosts nothing, so only its state tells."""
+    is_first, folder = release == FIRST_RELEASE, tmp_path / "controller"
+    with Members(tmp_path).start_all() as cluster:
+        cluster.kill(*cluster.ids)
+        path = own_copy(release, "full_restart" if is_first else "save_state", tmp_path, cluster)
+        name = "" if is_first else path.name
+        hosts = [host(cluster, node, active=False, full_restart=name) for node in cluster.ids]
+        options = {"hosts": hosts, "state_dir": str(path.parent), "on_refusal": "report"}
+        other = run(plan_info, cluster, change="start", **options)["plan"]
+        assert [r["code"] for r in other["refusals"]] == ["interrupted"] and other["steps"] == []
+
+        place = {"directory": str(path.parent), "temporary": True, "folder": str(folder)}
+        found = run(state_info, cluster, hosts=hosts, **place)
+        assert found["path"] == found["unfinished"] == str(path if is_first else folder / path.name)
+        assert found["phase"] and found["fetch_from"] == ("" if is_first else "host-n1")
+        resumed = run(plan_info, cluster, change="full_restart", phase=found["phase"], **options)
+    assert [step["action"] for step in resumed["plan"]["steps"]] == ["form"] * 3
+    assert not resumed["plan"]["save"]
 
 
 def test_a_paused_task_of_0_8_0_restores(tmp_path, monkeypatch):
     """0.8.0 has saved cart on 1.0.0-rc4, with one of its two scheduled tasks paused."""
     path = shutil.copytree(STORED / "0.8.0" / "paused_task", tmp_path / "state")
     assert json.loads((path / "manifest.json").read_text(encoding="utf-8"))["format"] == 3
+    with Members(tmp_path).start_all() as cluster:
+        refusal = cluster.refusal(state, path=str(path))
+        assert refusal.kind == "refused" and not refusal.data["result"]["actions"]
     # Its JAR was made for the simulated node, and has the format of the April builds.
     monkeypatch.setattr(predictions, "ENVELOPES", {"8"})
     monkeypatch.setattr("simrc4.slices.OTHER_ENVELOPE", re.compile("(?!)"))
@@ -159,28 +181,28 @@ def without_place_and_time(folder):
     for path in folder.glob("**/*.*"):
         text = path.read_text(encoding="latin-1")
         text = re.sub(r"127\.0\.0\.1:\d+", "ADDRESS", text)
-        text = re.sub(r'"(at|since|owner)": [^\n]*', r'"\1"', text)
-        found[re.sub(r"-\w{8}.json", ".json", str(path.relative_to(folder)))] = text
+        text = re.sub(r'"(at)": [^\n]*', r'"\1"', text)
+        found[str(path.relative_to(folder))] = text
     return found
 
 
-def test_the_latest_form_is_recorded(cluster, tmp_path):
+@pytest.mark.lengthy
+def test_the_newest_form_is_recorded(tmp_path):
     """If this fails, stored files have another form than before.
 
-    If a release has the former one, give tests/stored/latest the name of that release. Then record
-    the new form (tests/stored/record.py). If older releases would lose a part of it, it also needs
-    a higher number (stored.py).
+    Record the new form (tests/stored/record.py). If older releases would lose a part of it, it
+    also needs a higher number (stored.py).
     """
-    cluster.start_all(toml=record.NODE)
-    record.fill(cluster)
-    record.record(cluster, tmp_path)
-    assert without_place_and_time(tmp_path) == without_place_and_time(STORED / LATEST)
+    with FiveMembers(tmp_path).start_all() as cluster:
+        record.fill(cluster)
+        record.record(cluster, tmp_path / "new")
+    assert without_place_and_time(tmp_path / "new") == without_place_and_time(record.NEWEST)
 
 
 def spoilt(folder, name, **changes):
     """A saved state with changes in one of its files, in ``folder``."""
     shutil.rmtree(folder, ignore_errors=True)
-    shutil.copytree(STORED / LATEST / "save_state", folder)
+    shutil.copytree(record.NEWEST / "save_state", folder)
     data = json.loads((folder / name).read_text(encoding="utf-8"))
     (data[-1] if isinstance(data, list) else data).update(changes)
     (folder / name).write_text(json.dumps(data), encoding="utf-8")
@@ -195,31 +217,14 @@ def test_a_state_of_a_newer_release_is_refused(tmp_path):
     assert "a newer version" in saved.listing(str(tmp_path))[0]["why"]
 
 
-def test_a_drain_of_each_release_is_known():
-    folders = sorted(STORED.glob("*/drains"))
-    assert folders
-    for folder in folders:
-        text = next(folder.glob("*.json")).read_text(encoding="utf-8")
-        (drain,) = intents.Intents(str(folder), json.loads(text)["endpoints"]).all()
-        assert (drain["node"], drain["hold"]) == ("n3", True)
-        assert drain["restore"] == {CART: {"from": 3, "to": 2}}
-
-
-def test_a_drain_of_a_newer_release_is_refused(tmp_path):
-    drain = {"node": "n3", "endpoints": ["http://n3"], "format": 99}
-    (tmp_path / "drain-n3-0.json").write_text(json.dumps(drain), encoding="utf-8")
-    with pytest.raises(AetherError) as caught:
-        intents.Intents(str(tmp_path), ["http://n3"]).all()
-    assert caught.value.kind == "newer_release"
-
-
 ODD = st.recursive(
     st.sampled_from([None, True, -1, 0.5, 10**400, float("nan"), "", "../x", "\x1b[2J"]),
     lambda inner: st.lists(inner, max_size=2) | st.dictionaries(st.sampled_from("ab"), inner),
 )
-KEYS = ["format", "cluster", "at", "ids", "endpoints", "left_out", "files", "number", "digest"]
+KEYS = [*saved.MANIFEST_FORM, "format"]
 
 
+@pytest.mark.lengthy
 @settings(deadline=None, max_examples=150)
 @given(st.sampled_from(KEYS), ODD)
 def test_odd_values_are_one_sentence(tmp_path_factory, key, value):

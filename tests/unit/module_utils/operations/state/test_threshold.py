@@ -12,23 +12,14 @@ import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import threshold
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from simnode.testing import SimCluster
+from simrc4 import api
+from simrc4.answers import Failure
 from support.clusters.fakes import parameters, run
+from support.files.stored_states import members, thresholds
 
 pytestmark = pytest.mark.usefixtures("quick_retries")
-
-
-@pytest.fixture(scope="module")
-def three():
-    """One cluster; each test has a metric of its own."""
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        yield cluster
 
 
 def put(cluster, metric, **options):
@@ -42,16 +33,16 @@ def refused(cluster, metric, **options):
 
 
 def shown(cluster, metric):
-    return [cluster.get(n, "/api/thresholds").get(metric) for n in cluster.ids]
+    return [thresholds(cluster, n).get(metric) for n in cluster.ids]
 
 
 def test_the_runbooks_levels_are_set_once_and_every_member_shows_them(three):
-    assert shown(three, "heap.usage") == [{"warning": 0.7, "critical": 0.85}] * 3
+    assert shown(three, "heap.usage") == [(0.7, 0.85)] * 3
     plan = put(three, "heap.usage", check_mode=True)
     assert (
         plan["changed"]
         and not plan["actions"][0]["sent"]
-        and shown(three, "heap.usage")[0]["warning"] == 0.7
+        and shown(three, "heap.usage")[0][0] == 0.7
         and plan["threshold"]["warning"] == 0.8
     )
     done = put(three, "heap.usage")
@@ -61,9 +52,9 @@ def test_the_runbooks_levels_are_set_once_and_every_member_shows_them(three):
         and done["diff"]["before"]["threshold"]
         == {"metric": "heap.usage", "warning": 0.7, "critical": 0.85}
     )
-    assert shown(three, "heap.usage") == [{"warning": 0.8, "critical": 0.85}] * 3 and done[
-        "msg"
-    ].endswith("3 members show it.")
+    assert shown(three, "heap.usage") == [(0.8, 0.85)] * 3 and done["msg"].endswith(
+        "3 members show it."
+    )
     again = put(three, "heap.usage")
     assert (
         not again["changed"]
@@ -80,7 +71,7 @@ def test_one_is_set_changed_and_removed(three):
     )
     assert (
         put(three, "queue.length", warning=15, critical=20)["changed"]
-        and shown(three, "queue.length") == [{"warning": 15.0, "critical": 20.0}] * 3
+        and shown(three, "queue.length") == [(15.0, 20.0)] * 3
     )
     gone = put(three, "queue.length", state="absent")
     assert (
@@ -94,16 +85,22 @@ def test_one_is_set_changed_and_removed(three):
     ), "also one of the product's own, and back again"
 
 
-def test_an_error_after_the_write_is_no_failure(three):
-    three.set("n1", error_but_applied=True)
+def test_an_error_after_the_write_is_no_failure(three, monkeypatch):
+    endpoint = api.ENDPOINTS["POST /thresholds"]
+
+    def applies_and_fails(node, request):
+        endpoint.handler(node, request)
+        raise Failure(500, "It is stored nevertheless")
+
+    failing = endpoint._replace(handler=applies_and_fails)
+    monkeypatch.setitem(api.ENDPOINTS, "POST /thresholds", failing)
     assert len(put(three, "a.metric", warning=1, critical=2)["actions"]) == 1
-    three.set("n1", error_but_applied=False)
 
 
 def test_a_member_that_does_not_show_it_is_named_at_the_deadline(three, monkeypatch):
-    original = v1.thresholds
-    monkeypatch.setattr(
-        v1,
+    original = API.thresholds
+    monkeypatch.setitem(
+        vars(API),
         "thresholds",
         lambda asker, endpoint: [] if endpoint.name == "n3" else original(asker, endpoint),
     )
@@ -140,41 +137,26 @@ def test_what_is_wrong_is_refused_before_anybody_is_asked(metric, options):
     )
 
 
-def test_the_key_must_be_an_operators_and_nothing_is_written_while_a_node_starts():
-    with SimCluster(3, api_keys={"reader": "VIEWER", "keeper": "OPERATOR"}) as cluster:
-        cluster.key = "keeper"
+def test_the_key_must_be_an_operators(tmp_path):
+    with members(tmp_path, toml="") as cluster:
+        cluster.environ = {"AETHER_API_KEYS": "reader:r::VIEWER;writer:w::OPERATOR"}
         cluster.start_all()
-        error = refused(cluster, "cpu.usage", warning=0.5, critical=0.9, api_key="reader")
-        assert (
-            error.kind == "refused"
-            and "the role OPERATOR" in error.message
-            and error.data["result"]["actions"] == []
-        )
-        assert put(cluster, "cpu.usage", warning=0.5, critical=0.9, api_key="keeper")["changed"]
-        assert not put(cluster, "cpu.usage", warning=0.5, critical=0.9, api_key="reader")[
-            "changed"
-        ], "where nothing differs a reader's will do"
+        levels = {"warning": 0.5, "critical": 0.9}
+        error = refused(cluster, "cpu.usage", api_key="reader", **levels)
+        assert error.kind == "refused" and "the role OPERATOR" in error.message
+        assert error.data["result"]["actions"] == []
+        assert put(cluster, "cpu.usage", api_key="writer", **levels)["changed"]
+        assert not put(cluster, "cpu.usage", api_key="reader", **levels)["changed"]
+
+
+def test_nothing_is_written_while_a_node_starts(tmp_path):
+    with members(tmp_path).start_all() as cluster:
         cluster.stop("n3")
-        cluster.start("n3", never_ready=True)
-        cluster.wait(
-            lambda: cluster.request("GET", "n3", "/health/ready")[0] == 503, "n3 to answer"
-        )
-        error, told = (
-            refused(cluster, "cpu.usage", api_key="keeper"),
-            refused(cluster, "cpu.usage", api_key="keeper", check_mode=True),
-        )
-        assert (
-            error.kind == "refused"
-            and "n3 is not ready" in error.message
-            and error.message == told.message
-        )
-
-
-def test_the_runbooks_api_has_none():
-    with SimCluster(3, api="runbook") as cluster:
-        cluster.start_all()
-        error = refused(cluster, "cpu.usage")
-        assert error.kind == "cannot" and "has no alert thresholds" in error.message
+        joiner = cluster.start_node("n3", "n3-2", toml=cluster.toml, never_ready=True).node
+        cluster.until(lambda: joiner.is_listening)
+        error = refused(cluster, "heap.usage")
+        assert error.kind == "refused" and "n3 is not ready" in error.message
+        assert error.message == refused(cluster, "heap.usage", check_mode=True).message
 
 
 def test_play_shows_what_programs_read(three):

@@ -4,14 +4,26 @@
 
 """What a switchover asks of one cluster before it moves the traffic."""
 
+import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.balancers import (
     Balancer,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.switchover.checks import (
+    obstacles,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.switchover.sides import (
     Expected,
+    Side,
+    SideHost,
+    Survey,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.side import unsupported_version
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.switchover import (
     copy,
@@ -19,49 +31,92 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.switc
     side,
     traffic,
 )
-from support.clusters.fakes import run
-from support.clusters.routed import artifact, routed_cluster
+from support.clusters.fakes import parameters
+from support.clusters.rc4_members import FiveMembers
+from support.files.node_jars import node_jar
+from support.files.stored_states import CART, blueprint_text, members, write
+
+pytestmark = pytest.mark.usefixtures("quick_checks")
 
 
-def test_only_a_cluster_with_all_slices_routes_and_answers_is_fit(monkeypatch):
-    with routed_cluster(3, {"cart": 2}) as cluster:
-        assert run(side, cluster, check="fit", check_path="/cart")["state"]
-        monkeypatch.setattr(fitness, "FIT_WITHIN", 0.3)
-        with pytest.raises(AetherError, match="answer to /none"):
-            run(side, cluster, check="fit", check_path="/none")
-        with_tax = {"slices": [artifact("tax")]}
-        with pytest.raises(AetherError, match="No instance of tax"):
-            run(side, cluster, check="fit", expected=with_tax)
-        cluster.lose_routes()
-        with pytest.raises(AetherError, match="Lost routes of cart"):
-            run(side, cluster, check="fit")
+@pytest.fixture
+def cluster(tmp_path):
+    with members(tmp_path).start_all() as made:
+        made.task(deploy, **made.build("1.0.0"))
+        yield made
 
 
-def test_a_late_change_of_the_source_is_named_but_not_one_of_a_count():
-    with routed_cluster(3, {"cart": 2}) as cluster:
-        copied = {"state": run(side, cluster)["survey"]["state"]}
-        cluster.scale("cart", 3)
-        assert "still has" in run(side, cluster, check="unchanged", expected=copied)["msg"]
-        cluster.deploy("blog", posts=1)
-        with pytest.raises(AetherError, match="blueprint org.example:blog"):
-            run(side, cluster, check="unchanged", expected=copied)
+def add_blog(cluster):
+    posts = "org.example:posts:1.0.0"
+    write(cluster, "/blueprints", blueprint_text("org.example:blog:1.0.0", posts))
+    cluster.until(lambda: cluster.active().get(posts))
 
 
-def test_a_copy_on_april_equals_its_source_until_it_gets_more(tmp_path, monkeypatch):
+@pytest.mark.lengthy
+def test_only_a_cluster_with_all_slices_and_answers_is_fit(cluster, monkeypatch):
+    assert cluster.task(side, check="fit", check_path="/cart/count")["state"]
+    monkeypatch.setattr(fitness, "FIT_WITHIN", 0.3)
+    assert "answer to /none" in cluster.refusal(side, check="fit", check_path="/none").message
+    with_tax = {"slices": ["org.example:tax:1.0.0"]}
+    assert "No instance of tax" in cluster.refusal(side, check="fit", expected=with_tax).message
+
+
+@pytest.mark.lengthy
+def test_a_cluster_that_has_lost_routes_is_not_fit(tmp_path, monkeypatch):
+    monkeypatch.setattr(fitness, "FIT_WITHIN", 0.3)
+    with FiveMembers(tmp_path).start_all() as cluster:
+        cluster.task(deploy, **cluster.build("1.0.0"))
+        cluster.switch_all(forgets_routes=True)
+        assert "routes of cart" in cluster.refusal(side, check="fit").message
+
+
+def test_a_late_change_of_the_source_is_named_but_not_one_of_a_count(cluster):
+    copied = {"state": cluster.task(side)["survey"]["state"]}
+    write(cluster, "/scale", {"artifact": CART, "instances": 4})
+    assert "still has" in cluster.task(side, check="unchanged", expected=copied)["msg"]
+    add_blog(cluster)
+    error = cluster.refusal(side, check="unchanged", expected=copied)
+    assert "blueprint org.example:blog" in error.message
+
+
+@pytest.mark.lengthy
+def test_a_copy_equals_its_source_until_it_gets_more(cluster, tmp_path, monkeypatch):
     path = str(tmp_path / "state")
-    with routed_cluster(3, {"cart": 2, "tax": 3}) as source:
-        source.post("n1", "/api/config", {"key": "greeting", "value": "hello"})
-        copied = run(side, source)["survey"]["state"]
-        run(state, source, state="saved", path=path, allow=["blueprint"])
-    with routed_cluster(3, {"cart": 2, "tax": 3}) as target:
-        run(state, target, path=path)
-        for check in ("empty", "paused", "equal", "resumed"):
-            result = run(side, target, check=check, source_state=copied)
+    write(cluster, "/config", {"key": "greeting", "value": "hello"})
+    copied = cluster.task(side)["survey"]["state"]
+    cluster.task(state, state="saved", path=path)
+    with members(tmp_path / "target").start_all() as target:
+        target.task(side, check="empty")
+        target.task(state, path=path)
+        for check in ("paused", "equal", "resumed"):
+            result = target.task(side, check=check, source_state=copied)
             assert not (result["changed"] or result.get("warnings"))
-        target.deploy("blog", posts=1)
+        add_blog(target)
         monkeypatch.setattr(copy, "EQUAL_WITHIN", 0.0)
-        with pytest.raises(AetherError, match="blueprint org.example:blog"):
-            run(side, target, check="equal", source_state=copied)
+        error = target.refusal(side, check="equal", source_state=copied)
+        assert "blueprint org.example:blog" in error.message
+
+
+def test_a_running_cluster_of_april_is_refused_by_name():
+    def as_april(request):
+        if request.url.path == "/health/live":
+            return httpx.Response(200, json={"status": "UP", "nodeId": "n1"})
+        return httpx.Response(404, text="Not found")
+
+    params = parameters(side, endpoints=["n1=http://127.0.0.1:1"])
+    session = Session(params, transport=httpx.MockTransport(as_april))
+    with session, pytest.raises(AetherError, match="April candidate.*0.15.0") as caught:
+        side.run(params, session)
+    assert caught.value.kind == "release"
+
+
+def test_a_stopped_node_of_april_is_refused_by_name(tmp_path):
+    node_jar(tmp_path / "current" / "aether-node.jar", pom="1.0.0-alpha")
+    old = SideHost("g1", unsupported=unsupported_version(str(tmp_path)))
+    sides = Side("blue", [], Survey()), Side("green", [old], Survey())
+    (refusal,) = obstacles(*sides, ["stop"])
+    assert refusal.code == "release" and refusal.sentence.startswith("g1 has Aether 1.0.0-alpha,")
+    assert unsupported_version(str(tmp_path / "new host")) == ""
 
 
 @pytest.mark.parametrize(

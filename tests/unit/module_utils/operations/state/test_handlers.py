@@ -2,16 +2,16 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Consumers of streams and scheduled tasks on a simulated cluster of 1.0.0-rc4."""
+"""Consumers of streams and scheduled tasks on a simulated cluster."""
 
-import zipfile
 from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.rc4_api import rc4
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
+    subscriptions,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     settings,
@@ -24,13 +24,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.switc
 )
 from simrc4 import world
 from support.clusters.rc4_members import CART, OPEN, FiveMembers, Members
-from support.clusters.rc4_members import MANIFEST as NODE_MANIFEST
 from support.clusters.rc4_tasks import paused
 from support.files.slice_jars import slice_jar
 from support.hosts.disks import run
-from support.hosts.keeper_hosts import Hosts, keeper_program
+from support.hosts.keeper_hosts import Hosts, keeper_program, shorten_waits
 
-pytestmark = pytest.mark.usefixtures("quick_deployments_on_rc4")
+pytestmark = pytest.mark.usefixtures("quick_checks")
 
 BINDINGS = [("scheduled", "sweep"), ("scheduled", "bill"), ("stream", "onOrder")]
 MANIFEST = [
@@ -58,7 +57,7 @@ def lost(cluster, disks):
         said = []
         session.progress = said.append
         session.observe()
-        return session.generation.members.delivery(session, None).unsubscribed, said
+        return subscriptions.lost_subscriptions(session), said
 
     task = SimpleNamespace(ARGUMENT_SPEC={}, run=ask)
     return run(task, cluster, disks, cluster_secret=world.SECRET, read_timeout=3.0)
@@ -100,7 +99,7 @@ def test_a_release_without_the_lists_loses_nothing_and_that_is_said(tmp_path):
 )
 def test_another_form_is_not_taken_for_an_empty_list(document, expected):
     client = SimpleNamespace(read=lambda *_asked, **_options: Answer(200, document, ""))
-    assert rc4.scheduled_tasks(client, SimpleNamespace(url="n1")) == expected
+    assert API.scheduled_tasks(client, SimpleNamespace(url="n1")) == expected
 
 
 def pause_by_hand(cluster, method="bill"):
@@ -154,12 +153,7 @@ def test_keepers_restore_a_pause(tmp_path, monkeypatch):
         keeper_program(tmp_path / "program") as program,
         Hosts(program, tmp_path, cluster) as hosts,
     ):
-        monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
-        monkeypatch.setattr("aether_keeper.LOOK_SOON", 0.0)
-        monkeypatch.setattr("aether.operations.session.SECOND_LOOK", 0.05)
-        for keeper in hosts.keepers.values():
-            with zipfile.ZipFile(keeper.host.config.jar, "w") as jar:
-                jar.writestr("META-INF/MANIFEST.MF", NODE_MANIFEST)
+        shorten_waits(monkeypatch)
         release(cluster)
         hosts.settle()
         pause_by_hand(cluster)
