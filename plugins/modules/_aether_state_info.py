@@ -34,11 +34,6 @@ options:
     description: Fail if the cluster has newer state than the saved one in O(path).
     type: bool
     default: false
-  refuse_unfit:
-    description: Fail if the inventory's Aether version would not take the cluster's state,
-      such as a slice with fewer than 3 instances on 1.0.0-rc4.
-    type: bool
-    default: false
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.hosts

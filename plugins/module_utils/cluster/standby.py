@@ -47,7 +47,7 @@ def standby_refusals(hosts: Sequence[Host], steps: Sequence[Step]) -> Iterator[F
                 f"{host.id} is still in standby from a switchover, and would get no traffic."
                 " Remove standby.json from its aether_install_dir.",
             )
-        elif host.maintenance and host.state.other_nodes and not cluster.gets_traffic:
+        elif host.settings.maintenance and host.state.other_nodes and not cluster.gets_traffic:
             yield Finding(
                 "standby",
                 f"{host.id} shares its host with the cluster that has the traffic. Reboot the"
@@ -59,7 +59,9 @@ def standby_notes(hosts: Sequence[Host]) -> Iterator[str]:
     cluster = standby_of(hosts)
     if not cluster.gets_traffic:
         yield cluster.sentence()
-    others = {service for host in hosts if host.maintenance for service in host.state.other_nodes}
+    others = {
+        service for host in hosts if host.settings.maintenance for service in host.state.other_nodes
+    }
     if others:
         yield (
             f"A reboot also stops the nodes of another cluster ({', '.join(sorted(others))})."

@@ -18,8 +18,8 @@ from pathlib import Path
 from typing import Any
 
 from ..basics.errors import AetherError
-from ..cluster.members.full_restart import UNFINISHED
 from ..cluster.members.host import Host
+from ..cluster.members.plan import UNFINISHED
 from . import stored
 from .host_states import option
 

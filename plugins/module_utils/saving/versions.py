@@ -34,13 +34,11 @@ FORM = {
     "cluster": str,
     "versions": ([{}],),
     "run": (str,),
-    "generation": (str,),
     "standby": ({str: str},),
     "damaged": ([str],),
     "confirmed_seconds_ago": (float,),
     "trouble": (bool,),
     "cannot_copy": (bool,),
-    "short_interval": (bool,),
     "endpoints": ([str],),
     "locked": (bool,),
     "cpu_limit": (float,),
@@ -60,8 +58,6 @@ class Report:
     ``run``: changes with each start of its node. Empty if it does not say that.
     ``damaged``: checksums of states that it cannot read any more.
     ``confirmed``: seconds since members in sync showed its newest state.
-    ``short_interval``: did the node start with a shorter sync interval than usual (booting.py)?
-    ``generation``: of the node's JAR on its host, as basics/release.py calls it. Empty if unknown.
     ``endpoints``: of the members that it knows, each as ID=URL. Empty before collection 0.11.0.
     ``is_locked``: a playbook holds its host's lock. ``leaving``: whom that removes or replaces.
     ``cpu_limit``: the cores that a CPU quota leaves to its node. None without a quota.
@@ -79,8 +75,6 @@ class Report:
     cluster: str = ""
     confirmed: float | None = None
     trouble: bool = False
-    short_interval: bool = False
-    generation: str = ""
     standby: Standby | None = None  # None from a keeper that is too old for a switchover
     endpoints: tuple[str, ...] = ()
     is_locked: bool = False
@@ -150,8 +144,6 @@ def report_from(data: Any) -> Report | None:
         data["cluster"],
         data.get("confirmed_seconds_ago"),
         bool(data.get("trouble")),
-        bool(data.get("short_interval")),
-        generation=data.get("generation") or "",
         standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
         endpoints=tuple((data.get("endpoints") or ())[:MOST]),
         cannot_copy=bool(data.get("cannot_copy")),

@@ -39,7 +39,7 @@ def toml_reader() -> dict[str, str]:
     return {f"tomli/{path.name}": path.read_text(encoding="utf-8") for path in sources}
 
 
-def options_of(cluster: Sequence[Member], api: str = "") -> Data:
+def options_of(cluster: Sequence[Member]) -> Data:
     """How the program reaches the members. ``cluster``: the members, from the inventory."""
     return {
         "endpoints": [member["endpoint"] for member in cluster],

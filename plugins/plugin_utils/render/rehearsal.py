@@ -10,6 +10,7 @@ from secrets import token_hex
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.members.member_step import MemberStep
+from ...module_utils.cluster.members.plan import Start, Step
 from ..inventory.variables import Variables, value_of
 from .launcher import ADAPTER
 from .scratch_node import FIRST_PORT, ScratchNode
@@ -72,7 +73,7 @@ class Rehearsal:
             "api_keys": [{"name": "rehearsal", "key": self.api_key, "role": "ADMIN"}],
         }
         entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(NAMES)]
-        step = MemberStep(name, "form", entries=tuple(entries))
+        step = MemberStep(Step(name, "form", start=Start(entries=tuple(entries))))
         variables = {"aether_" + variable: value for variable, value in own.items()}
         node: Data = ScratchNode(variables, step).options()["nodes"][0]
         # Other programs may run as this user, and would lose their shared memory.

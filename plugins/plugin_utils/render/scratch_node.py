@@ -36,10 +36,13 @@ FIRST_PORT = 21000  # of the other members, which do not run
 
 class ScratchNode:
     def __init__(self, variables: Variables, step: MemberStep):
-        self.name, self.release = step.node, step.release
+        start = step.planned.start
+        self.name = step.planned.node
+        self.release = start.release
         self.node = NodeFiles(variables, step)
-        entries = [self._on_loopback(n, entry) for n, entry in enumerate(step.entries)]
-        self.node.step = replace(step, entries=tuple(entries))
+        self.entries = tuple(self._on_loopback(n, entry) for n, entry in enumerate(start.entries))
+        planned = replace(step.planned, start=replace(start, entries=self.entries))
+        self.node.step = replace(step, planned=planned)
 
     def _on_loopback(self, number: int, entry: str) -> str:
         """``entry``: ID:ADDRESS:PORT."""
@@ -81,7 +84,7 @@ class ScratchNode:
 
     def _as_founder(self, line: str) -> str:
         """Fill in what a launcher would choose, for a cluster that never forms."""
-        sockets = dict(entry.split(":", 1) for entry in self.node.step.entries)
+        sockets = dict(entry.split(":", 1) for entry in self.entries)
         own = sockets.pop(self.node.node_id)
         others = {f"peer{number}": socket for number, socket in enumerate(sockets.values())}
         launch = founding(self.name, {self.name: own, **others}, 1)
@@ -92,7 +95,7 @@ class ScratchNode:
     def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
         """``outcome``: what _aether_scratch returned for the node."""
         node = self.node
-        wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step.entries}
+        wanted = {**node.wanted_start(), "node": node.node_id, "peers": self.entries}
         wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
         start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
         found = check_start(start, wanted)

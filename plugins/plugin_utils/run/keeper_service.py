@@ -134,11 +134,6 @@ def _is_installed(file: Data, description: str) -> bool:
     return description == f"file {owner} {file.get('mode', '0644')} {digest}"
 
 
-def shows_state(apis: Sequence[str]) -> bool:
-    """Whether each of these values of the option ``api`` lets a keeper save the state."""
-    return True
-
-
 def may_have_keeper(run: RunState) -> bool:
     """A plan looks for one unit, that of the keeper. Its role may have written it since."""
     if not run.is_planned or "paths" not in run.own.inspection or run.own.has_keeper_role_run:

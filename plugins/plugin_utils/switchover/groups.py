@@ -40,7 +40,6 @@ NO_REASON_TO_REBUILD = (
     "aether_node_id",  # the peers have it
     "aether_restart_sec",
     "aether_stop_timeout",
-    "aether_sync_interval_ms",
     "aether_user_group",
 )
 # With -e they would reach the plays that a switchover composes, for both clusters.

@@ -21,11 +21,12 @@ from ...basics.errors import AetherError, Data
 from ...basics.options import with_defaults
 from ...basics.waiting import Polled
 from ...cluster.members.host import Host
-from ...cluster.members.plan import Plan, Step, Want
+from ...cluster.members.plan import Observed, Plan, Start, Step, Want
+from ...cluster.members.planner import plan_members
 from ...host.installed.belonging import with_identity
 from ...host.scratch import Node, Runner, last_words
 from ..members import quorum_check
-from ..members.plan.plan_info import PASSING
+from ..members.plan.ordering import PASSING
 from ..members.plan.steps import steps_for
 from ..members.step import node as node_operation
 from ..session import MemberHost, Session
@@ -98,11 +99,11 @@ class ScratchCluster:
         self, change: str, only: Sequence[str] = (), remove: Sequence[str] = ()
     ) -> tuple[Step, ...]:
         """The steps, at least one. Raises AetherError (``refused``) otherwise."""
-        members, plans = self.session.generation.members, list[Plan]()
-        want = Want(change, only=only, remove=remove, last_ids=self.ids)
+        plans: list[Plan] = []
+        want = Want(change, only=only, remove=remove)
 
         def poll() -> Polled:
-            plan = members.order(self.session.look(), want)
+            plan = plan_members(self.session.look(), want, Observed(last_ids=self.ids))
             plans.append(plan)
             is_early = any(refusal.code in PASSING for refusal in plan.refusals) or plan.done
             return not is_early, explain(plan.refusals) or "The plan has no step."
@@ -111,7 +112,7 @@ class ScratchCluster:
         if not plans[-1].steps:
             raise AetherError("refused", last)
         look, hosts = self.session.last, [self.host(name) for name in self.nodes]
-        return steps_for(members, plans[-1].steps, look, want, hosts)
+        return steps_for(plans[-1].steps, look, want, hosts)
 
     def change(self, change: str, only: Sequence[str] = (), remove: Sequence[str] = ()) -> str:
         """Plan it, carry it out, and wait until the cluster is complete. Returns how it is."""
@@ -162,7 +163,8 @@ class ScratchCluster:
 
     def _step_to_start(self, name: str, arguments: Mapping[str, Any]) -> Step:
         if identity := arguments.get("identity"):
-            return Step(name, "form", node_id=identity["node_id"], entries=tuple(identity["peers"]))
+            start = Start(identity["node_id"], entries=tuple(identity["peers"]))
+            return Step(name, "form", start=start)
         return self.launcher(self, name)
 
     def host(self, name: str) -> Host:
@@ -175,8 +177,10 @@ class ScratchCluster:
 
     def start(self, step: Step, configured: Callable[[str], str] = str) -> Data:
         """How the node is when it has answered or ended. ``configured``: changes aether.toml."""
-        node, node_id = self.available[step.node], step.node_id or step.node
-        command = shlex.split(with_identity(shlex.join(node["command"]), node_id, step.entries))
+        node, node_id = self.available[step.node], step.start.node_id or step.node
+        command = shlex.split(
+            with_identity(shlex.join(node["command"]), node_id, step.start.entries)
+        )
         files = [
             {**f, "content": configured(f["content"])} if f["path"].endswith(".toml") else f
             for f in node["files"]
@@ -201,7 +205,7 @@ class ScratchCluster:
         return [name for name in sorted(self._unstopped) if self._now(name)["running"]]
 
     def id_of(self, name: str) -> str:
-        return self.started[name].node_id or name
+        return self.started[name].start.node_id or name
 
     def exit_code(self, name: str, timeout: float) -> int | None:
         """Waits for the end of a process. None if it still runs then."""

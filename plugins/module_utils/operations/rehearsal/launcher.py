@@ -17,7 +17,7 @@ from ...api.management.views import CLUSTER_CONFIG, FORMING, STATUS
 from ...api.reading import FLAG, MOST_NODES, NODE, below, read
 from ...basics.waiting import SOON, Polled
 from ...cluster.members.launch_rules import Launch, Report, Wait, joining
-from ...cluster.members.plan import Step
+from ...cluster.members.plan import Start, Step
 from ...host.installed.launcher_files import LauncherFiles, Listed
 from ..via_leader import ask_members
 from .cluster import ScratchCluster
@@ -48,7 +48,8 @@ def joining_step(cluster: ScratchCluster, name: str) -> Step:
 
     waited = cluster.session.wait(poll, LAUNCH_TIMEOUT, longest_pause=SOON)
     expect(waited.met, waited.last)
-    return Step(name, "join", node_id=launches[-1].node_id, entries=tuple(launches[-1].peers))
+    launch = launches[-1]
+    return Step(name, "join", start=Start(launch.node_id, entries=tuple(launch.peers)))
 
 
 def read_reports(cluster: ScratchCluster) -> list[Report]:

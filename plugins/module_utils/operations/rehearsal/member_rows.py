@@ -70,19 +70,20 @@ def refuse_unlisted(cluster: ScratchCluster) -> str:
     """Start a joiner for a dead seat, as the next row does, but with its name off the list."""
     name = _vacate_seat(cluster)
     step = joining_step(cluster, name)
+    node_id = step.start.node_id
 
     def is_seated() -> Polled:
-        return has_seat(step.node_id, read_reports(cluster)), f"{step.node_id} has no seat."
+        return has_seat(node_id, read_reports(cluster)), f"{node_id} has no seat."
 
     admit(cluster, [member for member in cluster.nodes if member != name])
     try:
-        expect(cluster.start(step)["answered"], f"{step.node_id} has not answered.")
+        expect(cluster.start(step)["answered"], f"{node_id} has not answered.")
         waited = cluster.session.wait(is_seated, SEATLESS_FOR)
     finally:
         cluster.stop(name, patience=0.0)
         admit(cluster, cluster.nodes)
-    expect(not waited.met, f"{step.node_id} has got a seat, although the list lacks {name}.")
-    return f"{step.node_id} has no seat after {SEATLESS_FOR:g} s."
+    expect(not waited.met, f"{node_id} has got a seat, although the list lacks {name}.")
+    return f"{node_id} has no seat after {SEATLESS_FOR:g} s."
 
 
 def admit_listed(cluster: ScratchCluster) -> str:

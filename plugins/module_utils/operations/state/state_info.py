@@ -21,7 +21,6 @@ ARGUMENT_SPEC = {
     **options("path", path=str, directory=str),
     **options("dict", hosts=[]),
     **options(temporary=False, cluster="aether", source="", refuse_newer=False),
-    **options(refuse_unfit=False),
 }
 VARIABLES = {"source": "aether_state_source"}
 

@@ -9,7 +9,10 @@ from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import Standby
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import standby
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
+    Host,
+    Settings,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes.standby import (
     NOTE,
@@ -113,7 +116,7 @@ def host(name, phase="", maintenance=None):
     """Without a phase, the host has never had a node."""
     note = {"phase": phase, "other": "green"}
     state = HostState(standby=note, peers=["n1"] if phase else [], other_nodes=["aether-green"])
-    return Host(name, state=state, is_reached=True, maintenance=maintenance)
+    return Host(name, state=state, is_reached=True, settings=Settings(maintenance=maintenance))
 
 
 def test_new_hosts_in_its_group_do_not_revive_a_stopped_cluster():

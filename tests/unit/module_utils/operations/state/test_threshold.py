@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import threshold
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
