@@ -17,7 +17,7 @@ def run_with(*steps, note="", runs=True, lock_age=0, **plan):
     """The run as n2 has it."""
     plan.update(steps=[step.as_data() for step in steps], baseline=THREE if runs else ())
     results = {
-        "aether__plan": {"plan": {"change": "restart", **plan}},
+        "aether__plan": {"plan": {"change": "restart", "ran": {"org.example:cart:1": 2}, **plan}},
         "aether__host": {"unfinished_step": note, "active": runs},
         "aether__lock_verdict": {"run": "r", "at": time.time() - lock_age},
     }

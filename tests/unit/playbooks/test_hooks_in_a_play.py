@@ -63,7 +63,6 @@ ansible_python_interpreter={sys.executable}
 WITHOUT_SUDO = {"ANSIBLE_BECOME_EXE": "/bin/false", "ANSIBLE_BECOME_ALLOW_SAME_USER": "true"}
 
 
-@pytest.mark.slow
 def test_a_hook_has_facts_roles_handlers_and_delegation(tmp_path):
     for name, content in FILES.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)

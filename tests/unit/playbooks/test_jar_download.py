@@ -73,7 +73,7 @@ def test_password_in_url(tmp_path, options):
     assert PASSWORD not in done.stdout + log
 
 
-@pytest.mark.parametrize("play", ["site", pytest.param("preflight", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("play", ["site", "preflight"])
 def test_a_downloaded_release_is_refused_without_a_host(tmp_path, play):
     jar = Path(node_jar(tmp_path / "a.jar", manifest="1.0.0-rc3"))
     server = HTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path))

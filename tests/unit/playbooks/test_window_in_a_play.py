@@ -16,17 +16,18 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (  # noqa: E501
-    Intents,
-)
+import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import steps_left
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
+from simrc4.world import SECRET
 from support.plays.windows import CLOSED, hostvars
 
 pytestmark = pytest.mark.processes
 
 ROOT = Path(__file__).resolve().parents[3]
 SINCE = "2026-07-01T22:00:00Z"
+PLAYS = yaml.safe_load((ROOT / "playbooks/change_members.yml").read_text(encoding="utf-8"))
+ONE_AT_A_TIME = next(play for play in PLAYS if play["name"] == "Change the members, one at a time")
 
 
 def run(cluster, folder, change, steps):
@@ -36,22 +37,24 @@ def run(cluster, folder, change, steps):
     the unknown action.
     """
     hosts = {
-        node: dict(aether_cluster_port=ports[0], aether_management_port=ports[1])
-        for node, ports in cluster.ports.items()
+        host: dict(zip(("aether_cluster_port", "aether_management_port"), cluster.ports(host)[1:3]))
+        for host in cluster.running
     }
-    known = dict(play=1, new=True, running=list(hosts), reason="", drain=False)
+    known = dict(play=1, new=True, running=list(hosts), reason="")
     listed = [
         dict(known, number=number, host=node, node=node, action="unknown")
         for number, node in enumerate(steps, 1)
     ]
     plan = dict(change=change, at=1.0, steps=listed, since=SINCE, members=list(hosts))
-    plan.update(retired=[], notes=[], artifacts={}, everyone=list(hosts), api="v1")
+    plan.update(notes=[], artifacts={}, everyone=list(hosts))
     shared = dict(
         ansible_host="127.0.0.1",
         ansible_connection="local",
         ansible_become=False,
         ansible_python_interpreter=sys.executable,
         aether_lock=False,
+        aether_cluster_secret=SECRET,
+        aether_tls=False,
         aether_data_dir=str(folder),
         aether_window=CLOSED,
         aether__plan={"plan": plan},
@@ -61,7 +64,7 @@ def run(cluster, folder, change, steps):
     # The hosts of the first play would be chosen before Ansible has hostvars.
     plays = [
         {"import_playbook": "pragmatica.aether.check_inventory", "vars": {"aether_change": change}},
-        {"import_playbook": "pragmatica.aether.change_one_by_one"},
+        ONE_AT_A_TIME,
         {"import_playbook": "pragmatica.aether.verify"},
     ]
     (folder / "play.yml").write_text(json.dumps(plays), encoding="utf-8")
@@ -83,20 +86,15 @@ def run(cluster, folder, change, steps):
     return done.returncode, " ".join(done.stdout.split())
 
 
-@pytest.mark.slow
 def test_change_ends_well_and_says_what_is_left(tmp_path):
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        # As after the restart of n2 with a drain.
-        drains = Intents(str(tmp_path / "pragmatica.aether"), list(cluster.endpoints.values()))
-        drains.store(dict(drains.make("n2", {}, hold=False), phase="drained"))
+    with Cluster() as cluster:
+        cluster.form()
         code, output = run(cluster, tmp_path, "restart", ["n3", "n1"])
     assert code == 0, output
     assert "Left to do: n3, n1. Run the same command" in output
     assert "3 of 3 healthy" in output
     assert "Change the member and wait" not in output
     assert (tmp_path / "restart-since").read_text() == SINCE
-    assert drains.all() == []
 
 
 def test_only_a_restart_notes_when_it_began():

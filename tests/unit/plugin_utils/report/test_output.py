@@ -30,19 +30,18 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.closing_n
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.terminal import fitted
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import last_notes
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 from support.clusters.fakes import run
 from support.plays.status_results import SAVED
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
-EITHER = "1.0.0-alpha or the April candidate"
+VERSION = "Aether version: 1.0.0-rc4."
 
 
 @pytest.fixture(scope="module")
 def locked():
-    with SimCluster(5, api_keys={"sesame": "ADMIN"}) as cluster:
-        cluster.key = "sesame"
-        cluster.start_all()
+    with Cluster() as cluster:
+        cluster.form(5)
         yield cluster
 
 
@@ -70,14 +69,12 @@ def folder_of_the_run(tmp_path, monkeypatch):
     monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path))
 
 
-def ending(actions, release="old", is_paused=False, skipped=(), **variables):
-    """n1 to n3 ran 1.0.0-alpha before these steps."""
-    jars = {"old": {"name": "1.0.0-alpha"}, "new": {"name": "the April candidate"}}
-    seen = {"active": True, "jar_releases": {**jars, "current": jars["old"]}}
-    hostvars = {host: {"aether__host": seen if host < "n4" else {}} for host in FIVE}
-    status = {"release": EITHER, "table": ["MEMBER", "Aether version: %s." % EITHER]}
+def ending(actions, is_paused=False, skipped=(), **variables):
+    """n1 to n3 ran before these steps."""
+    hostvars = {host: {} for host in FIVE}
+    status = {"release": "1.0.0-rc4", "table": ["MEMBER", VERSION]}
     hostvars["n1"].update(variables, aether__status=status)
-    steps = [Step(n, a, host=n, new=n > "n3", release=release).as_data() for n, a in actions]
+    steps = [Step(n, a, host=n, new=n > "n3").as_data() for n, a in actions]
     members = [node for node in FIVE if (node, "stop") not in actions]
     plan = {"change": "add", "steps": steps, "members": members, "everyone": FIVE}
     time.sleep(0.01)  # the steps of the last call are older than this plan
@@ -88,22 +85,21 @@ def ending(actions, release="old", is_paused=False, skipped=(), **variables):
     return closing_table(RunState(hostvars, "n1"), variables, is_paused)
 
 
-def test_a_change_ends_with_what_changed_and_the_exact_version():
+def test_a_change_ends_with_what_changed_and_the_version():
     steps = [("n2", "restart"), ("n4", "join"), ("n4", "restart"), ("n1", "restart")]
-    assert ending([*steps, ("n3", "stop")], "new") == [
+    assert ending([*steps, ("n3", "stop")]) == [
         "Changed: added n4; removed n3; restarted n1, n2.",
         "MEMBER",
-        "Aether version: the April candidate.",
+        VERSION,
     ]
-    assert ending(steps, "new")[-1] == "Aether version: 1.0.0-alpha; the April candidate."
 
 
 def test_a_step_that_a_play_has_skipped_is_not_reported():
     steps = [(name, "restart") for name in ("n3", "n2", "n1")]
-    assert ending(steps, "new", skipped=["n2"]) == [
+    assert ending(steps, skipped=["n2"]) == [
         "Changed: restarted n1, n3.",
         "MEMBER",
-        "Aether version: 1.0.0-alpha; the April candidate.",
+        VERSION,
     ]
 
 
@@ -120,15 +116,15 @@ def test_a_run_that_only_updates_keepers_says_so():
 
 def test_steps_that_did_not_run_are_not_reported():
     steps = [("n1", "restart")]
-    dry_run = ending(steps, "new", ansible_check_mode=True)
+    dry_run = ending(steps, ansible_check_mode=True)
     assert dry_run == ["This was a dry run. n1 would be restarted."]
     growth = [("n4", "join"), *steps, ("n4", "restart")]
-    dry_run = ending(growth, "new", ansible_check_mode=True)
+    dry_run = ending(growth, ansible_check_mode=True)
     assert dry_run == ["This was a dry run. n4 would be started. n1 would be restarted."]
-    assert ending(steps, "new", is_paused=True) == ["MEMBER", "Aether version: %s." % EITHER]
+    assert ending(steps, is_paused=True) == ["MEMBER", VERSION]
 
 
-@pytest.mark.parametrize(("named", "lines"), [("1.0.0-alpha", 1), ("1.0.0-rc4", 2)])
+@pytest.mark.parametrize(("named", "lines"), [("1.0.0-rc4", 1), ("1.0.0-rc5", 2)])
 def test_the_version_is_not_repeated_after_the_preflight(named, lines):
     finding = {"code": "release", "evidence": named}
     assert len(ending([], aether__ready={"findings": [finding]})) == lines
@@ -147,8 +143,8 @@ def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
         return dict.fromkeys(FIVE, report_from(said))
 
     monkeypatch.setattr(examination, "ask_keepers", ask_keepers)
-    run(quorum_check, locked, api_key="sesame", require="complete", timeout=20)
-    assert run(info, locked, api_key="sesame", keeper_port=1, settle_timeout=5)["attention"] == []
+    run(quorum_check, locked, require="complete", timeout=20)
+    assert run(info, locked, keeper_port=1, settle_timeout=5)["attention"] == []
     assert next(ages, None) is None
 
 

@@ -6,29 +6,35 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+import re
+from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
+    PARTS,
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import host_plan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.build_step import (
     build_rest_of_step,
     build_step,
+    build_step_of_old_host,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 from support.plays.planned_runs import THREE, run_with
 
+ROOT = Path(__file__).resolve().parents[4]
 GRACEFUL = {"aether_graceful": "yes"}
 PLAIN = {"aether_graceful": False}
 HOOK = {"aether_after_member": "hook.yml"}
 BOTH = {**GRACEFUL, **HOOK}
 
 
-def planned(node="n2", action="restart"):
-    running = tuple(member for member in THREE if action != "join" or member != node)
-    return Step(node, action, host=node, running=running, drain=action != "join")
+def planned(node="n2", action="restart", **more):
+    running = [member for member in THREE if action != "join" or member != node]
+    return Step.from_data(dict(node=node, action=action, host=node, running=running, **more))
 
 
 def built(variables, action="restart", **run):
@@ -36,28 +42,85 @@ def built(variables, action="restart", **run):
 
 
 @pytest.mark.parametrize(
-    ("variables", "field"),
+    ("variables", "parts"),
     [
-        (GRACEFUL, "leaves_balancer"),
-        (HOOK, "after_hook"),
-        ({"aether_before_member": "hook.yml"}, "before_hook"),
-        ({"aether_drain": "when_possible"}, "drains_first"),
+        ({}, "change"),
+        (GRACEFUL, "leave_balancer change enter_balancer wait_for_traffic"),
+        (HOOK, "note_start change after_hook"),
+        ({"aether_before_member": "hook.yml"}, "before_hook change"),
         ({"aether__reboots": True}, "reboot"),
-        ({"aether_pause": "5"}, "waits"),
-        ({"aether_check_path": "/cart"}, "counts_probes"),
-        ({"aether_lock_seconds": 100}, "renews_lock"),
+        ({"aether_pause": "5"}, "wait renew_lock change"),
+        ({"aether_check_path": "/cart"}, "change count_probes"),
+        ({"aether_lock_seconds": 100}, "renew_lock change"),
+        ({**HOOK, "ansible_check_mode": True}, "change after_hook"),
     ],
 )
-def test_each_setting_adds_its_part_to_a_plain_step(variables, field):
-    assert built({}, lock_age=60).is_plain
+def test_each_setting_adds_its_part_to_a_plain_step(variables, parts):
     step = built(variables, lock_age=60)
-    assert getattr(step, field) and not step.is_plain
+    assert " ".join(step.parts) == parts
+    assert step.as_data()["is_plain"] is (parts == "change")
     assert MemberStep.from_data(step.as_data()) == step
 
 
+def test_the_parts_of_a_whole_restart():
+    variables = {**BOTH, "aether_before_member": "hook.yml"}
+    step = build_step(run_with(), planned(count=3, has_new_files=True), variables)
+    assert step.parts == (
+        "quorum_before",
+        "renew_lock",
+        "scratch_node",
+        "leave_balancer",
+        "before_hook",
+        "balancer_delay",
+        "change",
+        "after_hook",
+        "enter_balancer",
+        "wait_for_traffic",
+        "quorum_after",
+    )
+
+
+@pytest.mark.parametrize(
+    ("change", "action", "variables", "checks"),
+    [
+        ("restart", "restart", GRACEFUL, ["quorum_before", "quorum_after"]),
+        ("remove", "stop", GRACEFUL, ["quorum_before", "quorum_after"]),
+        ("restart", "restart", PLAIN, ["quorum_after"]),  # aether_node begins with its own
+        ("add", "join", GRACEFUL, []),
+        ("start", "restart", GRACEFUL, []),
+        ("restart", "restart", {"ansible_check_mode": True}, []),
+    ],
+)
+def test_the_quorum_is_checked_around_a_stop(change, action, variables, checks):
+    step = build_step(run_with(change=change), planned(action=action, count=3), variables)
+    assert [part for part in step.parts if part.startswith("quorum")] == checks
+
+
+@pytest.mark.parametrize(
+    ("role", "record", "parts"),
+    [("aether_roll", "member_step", PARTS), ("aether_plan", "host_plan", host_plan.PARTS)],
+)
+def test_tasks_test_each_part_and_no_other(role, record, parts):
+    tasks = "".join(path.read_text("utf-8") for path in ROOT.glob(f"roles/{role}/tasks/*.yml"))
+    tested = set(re.findall(rf"'(\w+)' (?:not )?in aether__{record}\.parts", tasks))
+    assert tested == set(parts) - {"count_probes"}  # it only rules out the short path
+
+
 def test_a_dry_run_and_a_full_restart_keep_no_traffic():
-    assert built({**GRACEFUL, "aether_pause": "5", "ansible_check_mode": True}).is_plain
-    assert built({**BOTH, "aether__reboots": True}, "form", anew=True).is_plain
+    assert built({**GRACEFUL, "aether_pause": "5", "ansible_check_mode": True}).parts == ("change",)
+    assert built({**BOTH, "aether__reboots": True}, "form", anew=True).parts == ("change",)
+
+
+@pytest.mark.parametrize(("plan", "is_graceful"), [({}, True), ({"ran": {}}, False)])
+def test_a_step_is_graceful_by_default_if_slices_run(plan, is_graceful):
+    assert (build_step(run_with(**plan), planned()).graceful is not None) is is_graceful
+
+
+def test_the_old_host_of_a_replaced_member_leaves_the_balancer_and_stops():
+    hostvars = {**run_with(change="replace").hostvars, "old": {"aether__planned_on": "n2"}}
+    step = build_step_of_old_host(RunState(hostvars, "old"), {"aether_replace": "n3"})
+    assert step.parts == ("leave_balancer", "change", "enter_balancer")
+    assert (step.planned.node, step.as_data()["state"]) == ("n3", "stopped")
 
 
 @pytest.mark.parametrize(("members", "is_purged"), [(THREE, False), (("n1", "n3"), True)])
@@ -70,7 +133,7 @@ def test_a_member_that_stops_for_a_repair_is_not_purged(members, is_purged):
     ("variables", "line"), [({}, "Step 2 of 3 done: Up."), ({"aether__stage": "form"}, "Up.")]
 )
 def test_only_a_switchover_leaves_out_the_number_of_a_step(variables, line):
-    step = replace(built(variables), number=2, count=3)
+    step = build_step(run_with(), planned(number=2, count=3), variables)
     assert step.numbered("Up.", is_done=True) == line
 
 
@@ -88,7 +151,11 @@ def test_a_step_knows_the_hosts_that_the_play_has_lost():
 )
 def test_a_step_notes_what_has_to_follow_the_change(action, state, note):
     step = built(BOTH, action)
-    assert (step.state, step.unfinished_at_start, step.unfinished_at_end) == (state, note, "")
+    assert (step.as_data()["state"], step.unfinished_at_start, step.unfinished_at_end) == (
+        state,
+        note,
+        "",
+    )
 
 
 def test_a_run_without_the_hook_keeps_its_note():
@@ -120,7 +187,7 @@ def test_the_next_run_makes_up_for_the_after_hook(steps, note, runs, action):
 @pytest.mark.parametrize(("change", "waits"), [("upgrade", True), ("add", True), ("start", False)])
 def test_every_change_but_site_waits_for_the_balancer_first(change, waits):
     run = run_with(note="restart after-hook balancer", change=change)
-    assert build_rest_of_step(run, BOTH).waits_for_balancer is waits
+    assert ("wait_for_traffic" in build_rest_of_step(run, BOTH).parts) is waits
 
 
 @pytest.mark.parametrize(
@@ -135,90 +202,6 @@ def test_every_change_but_site_waits_for_the_balancer_first(change, waits):
     ],
 )
 def test_a_new_member_gets_its_keeper_and_traffic_in_its_step(change, is_new, variables, starts):
-    join = replace(planned(action="join"), new=is_new)
+    join = planned(action="join", new=is_new)
     step = build_step(run_with(change=change), join, variables)
-    assert (step.starts_keeper, step.waits_for_balancer) == (starts, starts)
-
-
-@pytest.mark.parametrize(
-    ("more", "overlaps"),
-    [({}, True), ({"aether_before_member": "a.yml"}, False), ({"aether_drain": "always"}, False)],
-)
-def test_only_a_member_that_is_out_runs_a_hook_or_a_drain(more, overlaps):
-    restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
-    step = build_step(run_with(restart, planned("n4", "join")), restart, {**GRACEFUL, **more})
-    assert (step.leaves_during_drain, step.leaves_balancer) == (overlaps, not overlaps)
-    assert set(step.restores_counts_among) == set(THREE)
-
-
-@pytest.mark.parametrize(
-    ("change", "count", "most_instances", "overlaps"),
-    [("restart", 2, 0, False), ("restart", 3, 0, True), ("remove", 2, 2, True)],
-)
-def test_with_lowered_counts_a_member_serves_until_its_drain(
-    change, count, most_instances, overlaps
-):
-    numbers = {"org.example:cart:1": (count, 2)}
-    restart = replace(planned(), numbers=numbers, most_instances=most_instances)
-    step = build_step(run_with(restart, change=change), restart, GRACEFUL)
-    assert (step.leaves_during_drain, step.leaves_balancer) == (overlaps, not overlaps)
-
-
-def test_a_replacement_restores_no_count_before_the_new_host_has_joined():
-    restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
-    run = run_with(restart, planned("n4", "join"), change="replace")
-    assert build_step(run, restart, GRACEFUL).restores_counts_among == ()
-
-
-@pytest.mark.parametrize(
-    ("condition", "fields", "exceptions"),
-    [
-        ("is_plain_change", {}, {"action": "", "waits": True}),
-        ("has_hooks", {"before_hook": "hook.yml"}, {"before_hook": ""}),
-        ("has_hooks", {"after_hook": "hook.yml"}, {"after_hook": ""}),
-        (
-            "notes_start",
-            {"unfinished_at_start": "restart"},
-            {"unfinished_at_start": "", "leaves_balancer": True, "is_urgent": True},
-        ),
-        (
-            "waits_after_hook",
-            {"leaves_balancer": True, "before_hook": "hook.yml"},
-            {"leaves_balancer": False, "before_hook": ""},
-        ),
-        ("changes_without_reboot", {"state": "stopped"}, {"state": "", "reboot": True}),
-        (
-            "returns_after_restart",
-            {"returns_to_balancer": True},
-            {"returns_to_balancer": False, "action": "join"},
-        ),
-    ],
-)
-def test_a_condition_of_the_tasks_needs_each_of_its_parts(condition, fields, exceptions):
-    step = {"node": "n2", "action": "restart", **fields}
-    assert MemberStep(**step).as_data()[condition] is True
-    for name, value in exceptions.items():
-        assert MemberStep(**{**step, name: value}).as_data()[condition] is False, name
-
-
-@pytest.mark.parametrize(("drain", "is_required"), [("always", True), ("when_possible", False)])
-def test_only_a_required_drain_fails_the_step(drain, is_required):
-    step = built({"aether_drain": drain})
-    assert (step.drains_first, step.requires_drain) == (True, is_required)
-
-
-@pytest.mark.parametrize(
-    ("variables", "plan", "is_graceful", "drains_first"),
-    [
-        ({}, {}, True, False),
-        ({}, {"skips_drains": True}, False, False),
-        ({"aether_drain": "never"}, {}, False, False),
-        ({"aether_drain": "always"}, {}, True, True),
-        ({"aether_drain": "when_possible"}, {}, True, False),
-        ({"aether_drain": "when_possible"}, {"api": "runbook"}, True, True),
-        ({"aether_drain": "when_possible"}, {"skips_drains": True}, False, True),
-    ],
-)
-def test_a_step_is_graceful_by_default(variables, plan, is_graceful, drains_first):
-    step = build_step(run_with(**plan), replace(planned(), count=3), variables)
-    assert (step.graceful is not None, step.drains_first) == (is_graceful, drains_first)
+    assert ("start_keeper" in step.parts, "wait_for_traffic" in step.parts) == (starts, starts)

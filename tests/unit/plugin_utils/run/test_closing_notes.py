@@ -41,18 +41,13 @@ def test_a_dry_run_says_what_it_would_do_and_finds_no_fault(actions, removed, se
     assert closing_notes(run, {**variables, "groups": {"aether_nodes": HOSTS}}) == []
 
 
-@pytest.mark.parametrize(
-    "retired, line",
-    [
-        ([], "Now take n4, host5 out of aether_nodes in the inventory."),
-        (["n4", "n5"], "Now move n4, host5 from aether_nodes to aether_retired in the inventory."),
-    ],
-)
 @pytest.mark.parametrize("actions", [{"n4": "stop"}, {}], ids=["first run", "second run"])
-def test_a_removal_ends_with_the_hosts_to_take_out(actions, retired, line):
-    run = run_with(actions, everyone=HOSTS, retired=retired)
+def test_a_removal_ends_with_the_hosts_to_take_out(actions):
+    run = run_with(actions, everyone=HOSTS)
     variables = {"aether_remove": "n4,n5", "groups": {"aether_nodes": HOSTS}}
-    assert closing_notes(run, variables) == [line]
+    assert closing_notes(run, variables) == [
+        "Now take n4, host5 out of aether_nodes in the inventory."
+    ]
 
 
 def test_hosts_that_the_inventory_lacks_need_not_be_taken_out():

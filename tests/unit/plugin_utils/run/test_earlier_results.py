@@ -6,8 +6,6 @@
 
 from __future__ import annotations
 
-import time
-
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.configuration import (
     configure,
@@ -41,13 +39,3 @@ def test_the_order_is_read_from_the_file_that_a_node_has():
     made = configure({"slice.repositories": ["local", "remote:central"]}, {}).toml
     assert repositories_in(made) == ["local", "remote:central"]
     assert repositories_in("") == []
-
-
-@pytest.mark.parametrize(
-    "age, copies, trusted", [(5, False, True), (90, False, False), (5, True, False)]
-)
-def test_a_step_trusts_only_a_recent_plan_that_found_all_jars(age, copies, trusted):
-    step = {"host": "n1", "play": 1, "drain": True}
-    plan = dict(NO_PLAN, steps=[step], copies_jars=copies, at=time.time() - age)
-    found = results_of({"n1": {"aether__plan": {"plan": plan}}}, "n1")
-    assert found["step"].get("has_jars", False) is trusted

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the plays that form a cluster anew ask on the controller: hosts, and the way back to rc4."""
+"""What the plays that form a cluster anew ask on the controller: hosts, and the rollback."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def entries(names, number):
 def hosts_of(members, down=(), left=(), **lists):
     """After a plan that starts three of five hosts with the number 8. ``lists``: by host."""
     steps = [{"host": name, "play": 2, "node_id": name + "-8"} for name in FIVE[:3]]
-    plan = {"api": "rc4", "change": "full_restart", "steps": steps, "everyone": FIVE, "notes": []}
+    plan = {"change": "full_restart", "steps": steps, "everyone": FIVE, "notes": []}
     hostvars = {}
     for name in FIVE:
         peers = entries(FIVE, 1) if name in left else entries(members, 4) * (name in members)
@@ -82,7 +82,6 @@ def test_it_has_the_members_of_today_whatever_older_units_list(n2, n3, n4):
 def test_it_lists_only_nodes_that_start():
     back = way_back(hosts_of(FIVE), FIVE[1:])
     assert back["steps"]["n2"]["entries"] == entries(["n2", "n3", "n4"], 9)
-    assert back["connection"]["retired"] == []
 
 
 def test_a_majority_of_two_is_no_way_back():
@@ -108,17 +107,16 @@ def test_new_hosts_do_not_hide_that_most_members_were_stopped(stopped, expected)
     seen = {name: {"peers": entries(FIVE[:3], 1) * (name in FIVE[:3])} for name in FIVE}
     for name in stopped:
         seen[name]["full_restart"] = "aether-1"
-    hosts = [{"host": name, "seen": seen[name], "retired": False} for name in FIVE]
+    hosts = [{"host": name, "seen": seen[name]} for name in FIVE]
     assert bool(interrupted(read_hosts(hosts))) is expected
 
 
-@pytest.mark.parametrize("generation, at_once", [("alpha", [1]), ("rc4", [5, 1])])
-def test_one_kind_of_plays_gets_the_steps(generation, at_once):
+def test_one_kind_of_plays_gets_the_steps():
     steps = [{"host": name, "play": 1, "action": "form"} for name in FIVE]
-    plan = {"at": 1, "api": "v1", "generation": generation, "anew": True, "steps": steps}
+    plan = {"at": 1, "anew": True, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}}
     assert (planned(hostvars, anew=True), planned(hostvars, anew=False)) == (FIVE, [])
-    assert (starts_at_once(hostvars), starts_at_once({})) == (at_once, [1])
+    assert (starts_at_once(hostvars), starts_at_once({})) == ([5, 1], [1])
     for step in steps:
         step["action"] = "restart"
     assert starts_at_once(hostvars) == [1]
@@ -127,7 +125,7 @@ def test_one_kind_of_plays_gets_the_steps(generation, at_once):
 def test_the_founders_start_together_and_the_joiners_after_them():
     actions = ["form"] * 3 + ["join"] * 2
     steps = [{"host": name, "play": 1, "action": action} for name, action in zip(FIVE, actions)]
-    plan = {"at": 1, "api": "rc4", "generation": "rc4", "steps": steps}
+    plan = {"at": 1, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}}
     assert starts_at_once(hostvars) == [3, 1]
     assert planned(hostvars, together=True) == FIVE[:3]
@@ -144,7 +142,7 @@ def test_the_first_two_joiners_start_together_unless_one_may_have_to_wait(variab
         {"node": name, "host": name, "action": "join", "play": 1, "awaits_partner": is_first}
         for name, is_first in zip(joiners, [True, False, True, False])
     ]
-    plan = {"at": 1, "api": "rc4", "generation": "rc4", "steps": steps}
+    plan = {"at": 1, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}, "n4": variables}
     assert planned(hostvars, together=True) == together
     assert planned(hostvars, together=False) == joiners[len(together) :]

@@ -22,11 +22,13 @@ def steps(action, *hosts, **fields):
     return [{"host": host, "node": host, "action": action, **fields} for host in hosts]
 
 
-def refusal(check, plan, host="n1", due=(), **variables):
+def refusal(check, plan, host="n1", due=(), notes=None, **variables):
     result = {"plan": {"at": 1.0, "change": "restart", "everyone": THREE, "steps": [], **plan}}
     hostvars = {name: {"aether__plan": result} for name in THREE}
     for name in due:
         hostvars[name]["aether__due"] = {"at": 1.0, "is_serial": True}
+    for name, note in (notes or {}).items():
+        hostvars[name]["aether__host"] = {"unfinished_step": note}
     task = {"inventory_hostname": host, "hostvars": hostvars, "groups": {"aether_nodes": THREE}}
     task.update(ansible_play_hosts_all=THREE, ansible_play_hosts=THREE, ansible_play_batch=[host])
     inventory = Inventory({**task, **variables})
@@ -44,8 +46,8 @@ def test_what_cannot_be_rolled_names_its_playbook(plan, playbook):
     assert refusal(wrong_plan, plan).endswith(f"pragmatica.aether.{playbook} [needs_playbook]")
 
 
-def test_the_roles_form_a_cluster_of_rc4_host_by_host():
-    plan = {"change": "start", "generation": "rc4", "steps": steps("form", *THREE)}
+def test_the_roles_form_a_cluster_host_by_host():
+    plan = {"change": "start", "steps": steps("form", *THREE)}
     assert not refusal(wrong_plan, plan)
 
 
@@ -62,6 +64,12 @@ def test_a_member_that_is_down_must_start_before_another_restarts():
 def test_the_two_plays_need_what_the_refused_one_has():
     message = refusal(wrong_plan, {"steps": steps("restart", "n3", "n1")})
     assert "Carry over the variables of your play to both, and its other roles" in message
+
+
+def test_no_member_stops_while_a_later_one_waits_for_its_after_hook():
+    plan = {"steps": steps("restart", *THREE)}
+    assert refusal(wrong_plan, plan, notes={"n1": "restart after-hook"}) == ""
+    assert "[unsafe_order]" in refusal(wrong_plan, plan, notes={"n3": "restart after-hook"})
 
 
 def test_no_step_follows_one_that_a_rescue_or_a_condition_has_skipped():

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the end of a run demands, repairs and waits for, with a plan and without one."""
+"""What the end of a run demands, restarts and waits for, with a plan and without one."""
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import run_end
@@ -19,10 +19,8 @@ PLAN = {
 }
 NO_STEPS = {**PLAN, "steps": []}
 DRY_RUN = {"ansible_check_mode": True}
-GRACEFUL = {"aether_graceful": True}
-PLAIN = {"aether_graceful": False}
 LEFT = {"members": ["n1", "n2"], "msg": "The window has closed."}
-STUCK = {"restart": ["n2", "n3"]}
+STUCK = {"failure": {"restart": ["n2", "n3"]}}
 LOST = {"problems": ["n2 lacks GET /cart."]}
 
 
@@ -51,8 +49,7 @@ def test_only_a_change_may_end_with_the_minimum(plan, variables, status, is_enou
 
 def test_the_cluster_must_be_complete():
     end = end_of({**PLAN, "left_down": ["n4"]})
-    assert (end.require, end.members, end.retired) == ("complete", PLAN["members"], [])
-    assert end_of({**PLAN, "retired": ["n4"]}).retired == ["n4"]
+    assert (end.require, end.members) == ("complete", PLAN["members"])
     assert end_of(None).require == "complete"
 
 
@@ -69,59 +66,53 @@ def test_a_member_that_was_left_out_is_named():
 
 
 @pytest.mark.parametrize(
-    ("plan", "variables", "health", "graceful", "plain"),
-    [
-        (PLAN, PLAIN, STUCK, [], ["n2", "n3"]),
-        (PLAN, GRACEFUL, STUCK, ["n2"], []),
-        (PLAN, GRACEFUL, {"failure": STUCK}, [], ["n2", "n3"]),
-        (PLAN, {}, {}, [], []),
-        (None, {}, STUCK, [], []),
-    ],
+    ("plan", "health", "stuck"), [(PLAN, STUCK, ["n2", "n3"]), (PLAN, {}, []), (None, STUCK, [])]
 )
-def test_only_a_run_with_the_lock_restarts_stuck_members(plan, variables, health, graceful, plain):
-    end = end_of(plan, variables, health=health)
-    assert (end.graceful_restarts, end.plain_restarts) == (graceful, plain)
+def test_only_a_run_with_the_lock_restarts_stuck_members(plan, health, stuck):
+    end = end_of(plan, health=health)
+    assert end.stuck == stuck
     assert end.may_restart is (plan is not None)
 
 
 def test_a_member_that_is_stuck_after_the_last_round_fails_the_run():
-    rounds = end_of(PLAN, health=STUCK).restart_rounds
-    assert (rounds, end_of(PLAN).restart_rounds) == ([4, 3, 2, 1, 0], [0])
+    rounds = [4, 3, 2, 1, 0]
     may_restart = [end_of(PLAN, {"aether__restarts_left": left}).may_restart for left in rounds]
     assert may_restart == [True, True, True, True, False]
 
 
 @pytest.mark.parametrize(
-    ("plan", "variables", "routes", "repairs", "fails"),
+    ("plan", "variables", "routes", "waits", "fails"),
     [
         (PLAN, {}, {}, False, False),
         (PLAN, {}, LOST, True, True),
-        (PLAN, {}, {"extra_instances": [CART]}, True, False),
-        (PLAN, DRY_RUN, LOST, True, False),
+        (PLAN, DRY_RUN, LOST, False, False),
         (None, DRY_RUN, LOST, False, True),
     ],
 )
-def test_lost_routes_fail_unless_a_dry_run_would_repair(plan, variables, routes, repairs, fails):
+def test_lost_routes_fail_all_but_the_dry_run_of_a_change(plan, variables, routes, waits, fails):
     end = end_of(plan, variables, status={"routes": routes})
-    assert end.repairs_routes is repairs
+    assert end.awaits_routes is waits
     named = [line.removeprefix("- ") for line in end.msg.splitlines()[1:-1]]
     assert named == (LOST["problems"] if fails else [])
     assert end.msg.endswith("[lost_routes]") if fails else end.msg == ""
 
 
 @pytest.mark.parametrize(
-    ("plan", "variables", "expected"),
-    [
-        (PLAN, PLAIN, (True, False, True)),
-        (PLAN, GRACEFUL, (True, True, True)),
-        (PLAN, DRY_RUN, (False, False, False)),
-        (NO_STEPS, GRACEFUL, (False, False, True)),
-        (NO_STEPS, DRY_RUN, (False, False, True)),
-    ],
+    ("plan", "variables", "are_set"),
+    [(PLAN, {}, True), (PLAN, DRY_RUN, False), (NO_STEPS, {}, True), (NO_STEPS, DRY_RUN, True)],
 )
-def test_drains_end_and_counts_rise_after_the_steps(plan, variables, expected):
-    end = end_of(plan, variables)
-    assert (end.ends_drains, end.restores_counts_first, end.sets_counts) == expected
+def test_counts_rise_after_the_steps(plan, variables, are_set):
+    assert end_of(plan, variables).sets_counts is are_set
+
+
+def test_only_a_change_repeats_the_warnings_of_its_steps(monkeypatch, tmp_path):
+    monkeypatch.setattr(run_end.C, "DEFAULT_LOCAL_TMP", str(tmp_path))
+    for _time in range(2):
+        run_end.StepLog(str(tmp_path)).note_warning("n2 gets no traffic.")
+    warning = "Warning: n2 gets no traffic."
+    assert end_of(PLAN).closing_lines.count(warning) == 1
+    assert end_of(PLAN).unsettled == [warning]
+    assert warning not in end_of(None).closing_lines
 
 
 def test_a_later_playbook_does_not_set_the_counts_again():
@@ -176,14 +167,6 @@ def test_monitoring_is_advised_after_a_change_of_members(plan, variables, is_adv
     assert (run_end.WATCH in end.closing_lines) is is_advised
 
 
-def test_only_a_change_reports_the_repairs_of_the_run(monkeypatch, tmp_path):
-    monkeypatch.setattr(run_end.C, "DEFAULT_LOCAL_TMP", str(tmp_path))
-    for damage in ("routes", ""):
-        run_end.RepairLog(str(tmp_path)).note(damage)
-    assert end_of(PLAN).repairs[0].startswith("Repaired routes")
-    assert end_of(None).repairs == []
-
-
 @pytest.mark.parametrize(
     ("plan", "variables", "left", "fails"),
     [
@@ -212,31 +195,8 @@ def test_an_unfinished_deployment_fails_only_verify(plan, message):
 
 
 @pytest.mark.parametrize(
-    ("variables", "delegated"),
-    [
-        ({**GRACEFUL, "aether_before_member": "hook.yml"}, []),
-        ({**PLAIN, "aether_before_member": "hook.yml"}, STUCK["restart"]),
-        (GRACEFUL, STUCK["restart"]),
-    ],
-)
-def test_a_graceful_restart_with_hooks_is_not_delegated(variables, delegated):
-    assert end_of(PLAN, variables, health=STUCK).delegated_restarts == delegated
-
-
-@pytest.mark.parametrize(
     ("counts", "are_set"),
-    [({}, False), ({"counts_first": {CART: 2}}, True), ({"counts_last": {CART: 2}}, True)],
+    [({}, False), ({"change": "remove"}, True), ({"counts_last": {CART: 2}}, True)],
 )
-def test_counts_are_set_only_if_the_plan_has_some(counts, are_set):
+def test_counts_are_set_only_if_the_plan_has_some_or_removes_members(counts, are_set):
     assert end_of({**PLAN, "slice_instances": None, **counts}).sets_counts is are_set
-
-
-@pytest.mark.parametrize(("generation", "are_set"), [("rc4", True), ("alpha", False)])
-def test_a_removal_on_rc4_lowers_counts_that_rose_after_its_plan(generation, are_set):
-    plan = {**PLAN, "slice_instances": None, "change": "remove", "generation": generation}
-    assert end_of(plan).sets_counts is are_set
-
-
-@pytest.mark.parametrize(("change", "has_shrunk"), [("remove", True), ("add", False)])
-def test_only_a_removal_has_shrunk_the_cluster(change, has_shrunk):
-    assert end_of({**PLAN, "change": change}).has_shrunk is has_shrunk

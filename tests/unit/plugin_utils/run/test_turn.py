@@ -11,18 +11,21 @@ from contextlib import contextmanager
 
 import pytest
 from ansible import constants
+from ansible_collections.pragmatica.aether.plugins.action import aether_node
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import (
     finished_first,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     drain,
+    member_process,
     node,
+    node_change,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import turn
-from simnode.testing import SimCluster
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import started_members, turn
+from simrc4.testing import Cluster
+from simrc4.world import SECRET
 from support.plays.actions import action
 
 FORK = multiprocessing.get_context("fork")
@@ -37,6 +40,9 @@ def own_run(tmp_path, monkeypatch):
     (tmp_path / "run").mkdir()
     monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path / "run"))
     monkeypatch.setattr(turn, "LONGEST_TURN", 0.2)
+    monkeypatch.setattr(turn, "WORKERS_START_WITHIN", 0.0)
+    monkeypatch.setattr(started_members, "BACK_WITHIN", 1.0)
+    monkeypatch.setattr(aether_node, "SECOND_OPINION", 0.5)
     turn._lock_file.cache_clear()
     yield
     turn.release()
@@ -71,7 +77,7 @@ def is_free(endpoints):
 
 
 def run(module, task="play.yml:7", poll=1, variables=None, **options):
-    plugin = action(module, **options)
+    plugin = action(module, cluster_secret=SECRET, **options)
     plugin._task.get_path = lambda: task
     plugin._task.poll = poll
     return plugin.run(task_vars=variables or {})
@@ -141,14 +147,15 @@ def test_the_timeout_of_a_task_does_not_come_between_stop_and_start():
 
 @pytest.fixture
 def five():
-    with SimCluster(5) as cluster:
-        cluster.start_all()
+    with Cluster() as cluster:
+        cluster.form(5)
         yield cluster
 
 
 @pytest.fixture
 def change(five, monkeypatch):
     """Run a task whose operation ends as told. Returns the kind of its failure."""
+    endpoints = five.endpoint_list()
 
     def run_task(name, state="restarted", error="", **more):
         def operation(_params, _session):
@@ -157,7 +164,7 @@ def change(five, monkeypatch):
             return {}
 
         monkeypatch.setattr(node, "run", operation)
-        result = run("aether_node", name=name, state=state, endpoints=five.endpoint_list(), **more)
+        result = run("aether_node", name=name, state=state, endpoints=endpoints, **more)
         return result.get("failure", {}).get("kind")
 
     return run_task
@@ -210,11 +217,9 @@ def test_a_stop_on_the_wrong_host_is_no_success(change):
     assert change("n5", "stopped") == "not_changed"
 
 
-def test_a_member_that_stops_during_the_preparation_prevents_the_restart(monkeypatch):
+def test_a_member_that_stops_during_the_preparation_prevents_the_restart(five, monkeypatch):
     """Five members would keep their majority without both."""
-    monkeypatch.setattr(node_change, "GATE_TIMEOUT", 3.0)
-    with SimCluster(5, time_factor=0.04) as cluster:
-        cluster.start_all()
-        monkeypatch.setattr(node_change.NodeChange, "prepare", lambda _change: cluster.stop("n4"))
-        result = run("aether_node", name="n3", state="restarted", endpoints=cluster.endpoint_list())
-    assert [refusal["code"] for refusal in result["failure"]["refusals"]] == ["not_back"]
+    monkeypatch.setattr(member_process, "GATE_TIMEOUT", 1.0)
+    monkeypatch.setattr(node_change.NodeChange, "provide_jars", lambda *_own: kill(five, "n4"))
+    result = run("aether_node", name="n3", state="restarted", endpoints=five.endpoint_list())
+    assert [refusal["code"] for refusal in result["failure"]["refusals"]] == ["vacant_seat"]
