@@ -59,9 +59,8 @@ def standby_notes(hosts: Sequence[Host]) -> Iterator[str]:
     cluster = standby_of(hosts)
     if not cluster.gets_traffic:
         yield cluster.sentence()
-    others = {
-        service for host in hosts if host.settings.maintenance for service in host.state.other_nodes
-    }
+    rebooting = [host for host in hosts if host.settings.maintenance]
+    others = {service for host in rebooting for service in host.state.other_nodes}
     if others:
         yield (
             f"A reboot also stops the nodes of another cluster ({', '.join(sorted(others))})."

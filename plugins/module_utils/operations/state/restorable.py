@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ...api.management.rc4_api import rc4
 from ...api.untrusted import printable
 from ...basics.findings import Finding
+from ...cluster.applications.blueprints import few_instances
 from ...saving.agreement import node_of
 from ...saving.state import State
 
@@ -32,7 +32,7 @@ def too_few_instances(state: State) -> list[Finding]:
         remedy = f"Deploy the blueprint {blueprint.id} with more, and save the state again."
         for part in blueprint.slices:
             fewest = max(1, part.instances)  # a lower running count is raised
-            wrong = rc4.FLOOR.findings(part.artifact, fewest, part.own_minimum)
+            wrong = few_instances(part.artifact, fewest, part.own_minimum or 0)
             found += [replace(finding, remedy=remedy) for finding in wrong]
     return found
 
