@@ -82,6 +82,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import Data
 from ..module_utils.basics.options import options
 from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, peers_of
+from ..module_utils.host.jars.node_jar import releases_of_unit
 from ..module_utils.host.notes.locking import DEFAULT_PATH, change_lock
 from ..module_utils.host.notes.pending_files import invocation_of
 from ..module_utils.host.system.machine import boot_id, read_text
@@ -105,6 +106,7 @@ def installed_node(service: str) -> Data:
         "fresh_ids": has_fresh_ids(unit),
         "active": bool(invocation_of(service)),
         "boot_id": boot_id(),
+        "jar_releases": releases_of_unit(unit),
     }
 
 

@@ -24,7 +24,6 @@ Result = Mapping[str, Any]
 PRIVATE = "aether__"  # the prefix of these variables
 PLAN = "aether__plan"
 NO_PLAN: Result = {
-    "api": "auto",
     "change": "",
     "members": [],
     "notes": [],
@@ -38,13 +37,10 @@ class RegisteredPlan:
 
     data: Result  # all of it
     change: str = ""
-    api: str = "auto"
-    generation: str = ""
     at: float = 0.0
     since: str = ""
     members: Sequence[str] = ()
     new: Sequence[str] = ()
-    moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
     left_down: Sequence[str] = ()
     stays_down: Sequence[str] = ()
@@ -192,11 +188,6 @@ class HostResults:
         """That of the JAR which role aether_install has verified for the host."""
         return str(self._variables.get("aether__wanted_release") or "")
 
-    @property
-    def signed_certificate(self) -> str:
-        """The one that role aether_tls has signed for the node's next start."""
-        return str(self._variables.get("aether__node_certificate") or "")
-
     # --- the preflight
 
     @property
@@ -224,16 +215,6 @@ class HostResults:
         return self._result("aether__ready").get("findings") or []
 
     # --- the plan
-
-    @property
-    def foreign_node(self) -> Result:
-        """The result of _aether_adopt_info."""
-        return self._result("aether__running")
-
-    @property
-    def adopted_nodes(self) -> Mapping[str, Result]:
-        """By host, the nodes that _aether_adopt_check has accepted."""
-        return self._result("aether__adoption").get("members") or {}
 
     @property
     def is_rolling_reboot(self) -> bool:

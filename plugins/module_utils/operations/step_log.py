@@ -16,7 +16,6 @@ class StepLog:
     def __init__(self, folder: str | None):
         self._done = RunLog(folder, "steps")
         self._warnings = RunLog(folder, "warnings")
-        self._returns = RunLog(folder, "returns")
 
     def note_done(self, step: Step) -> None:
         self._done.append([step.host, step.action])
@@ -32,7 +31,3 @@ class StepLog:
     def warnings(self, since: float) -> list[str]:
         sentences = [sentence for _moment, sentence in self._warnings.entries(since)]
         return [f"Warning: {sentence}" for sentence in dict.fromkeys(sentences)]
-
-    def note_dry_return(self, member: str) -> None:
-        """Note that a task of a dry run would have put the member back on duty."""
-        self._returns.append(member)

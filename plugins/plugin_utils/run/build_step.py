@@ -85,7 +85,7 @@ def _parts(run: RunState, step: MemberStep, variables: Variables) -> tuple[str, 
     # A plain step begins with the check of aether_node, and leaves nothing to finish.
     if not PLAIN_PARTS.issuperset(_in_order(is_due)):
         is_noted = leaves_balancer or variables.get("ansible_check_mode")
-        is_due["quorum_before"] = checks_quorum and planned.running
+        is_due["quorum_before"] = checks_quorum and planned.before.running
         is_due["note_start"] = step.unfinished_at_start and not is_noted
     return _in_order(is_due)
 
@@ -97,7 +97,7 @@ def _in_order(is_due: Mapping[str, object]) -> tuple[str, ...]:
 def _leaves_balancer(step: MemberStep) -> bool:
     """Tell whether the member has traffic to give up. A joiner may run, but has no seat."""
     planned = step.planned
-    is_serving = planned.node in planned.running and planned.action != "join"
+    is_serving = planned.node in planned.before.running and planned.action != "join"
     return step.graceful is not None and is_serving
 
 
@@ -108,7 +108,7 @@ def _regains_traffic(step: MemberStep) -> bool:
 def build_step_of_old_host(run: RunState, variables: Variables) -> MemberStep:
     """Build the stop of the member that is replaced, which comes before the steps of the plan."""
     plan = RunState(run.hostvars, run.own.planned_on).plan
-    stop = its_stop(str(variables["aether_replace"]), plan.baseline, plan.steps)
+    stop = its_stop(str(variables["aether_replace"]), plan.baseline)
     return replace(build_step(run, replace(stop, host=run.host), variables), stays_member=False)
 
 
@@ -184,7 +184,7 @@ def _is_old(lock: HeldLock, variables: Variables) -> bool:
 
 def _tries_scratch_node(planned: Step, variables: Variables) -> bool:
     """Try new files before the member stops, where its return takes a while."""
-    return planned.has_new_files and bool(value_of("aether_scratch_node", variables))
+    return planned.start.has_new_files and bool(value_of("aether_scratch_node", variables))
 
 
 def has_graceful_steps(run: RunState, variables: Variables) -> bool:

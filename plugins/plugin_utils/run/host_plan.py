@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ...module_utils.cluster.members.plan import Step
+from ...module_utils.cluster.members.plan import Start
 from ..hosts.former_ports import former_ports
 from ..hosts.inventory_jar import jar_problem
 from ..inventory.cluster import Inventory, cluster_name, members_of
@@ -62,7 +62,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     replaced = value_of("aether_replace", variables)
     fences = variables["aether_change"] == "replace" and bool(variables.get("aether_old_host"))
     starts = _own_starts(run)
-    copying = next((start for start in starts if start.release_from), Step("", ""))
+    copying = next((start for start in starts if start.release_from), Start())
     builds = [start.release for start in starts if start.release]
     host_plan = HostPlan(
         parts=(),
@@ -127,9 +127,9 @@ def _parts_for_host(
     }
 
 
-def _own_starts(run: RunState) -> list[Step]:
+def _own_starts(run: RunState) -> list[Start]:
     own_steps = (step for step in run.plan.steps if step.host == run.host)
-    return [step for step in own_steps if step.action != "stop"]
+    return [step.start for step in own_steps if step.action != "stop"]
 
 
 def _updates_keeper(inventory: Inventory, run: RunState, is_active: bool) -> bool:

@@ -17,8 +17,8 @@ from dataclasses import asdict
 from typing import Any
 
 from ...module_utils.basics.errors import AetherError, Data
+from ...module_utils.cluster.members.host import fields_in
 from ...module_utils.cluster.members.rollback import Former, plan_rollback
-from ...module_utils.host.config.rc4_node import Node
 from ..hosts.installed_ids import with_names
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables
@@ -43,7 +43,6 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
         node=node,
         entries=tuple(entries) if is_member and not seen["fenced"] else (),
         endpoint=next(e for e in endpoints if e.startswith(node + "=")),
-        api="rc4",
         release=seen["release"],
         enabled=seen["enabled"],
         at=time.time(),
@@ -68,14 +67,14 @@ def _used_ids(run: RunState) -> list[str]:
     looks = run.inspections.values()
     listed = [entry.partition(":")[0] for look in looks for entry in look["peers"]]
     noted = [look["last_id"] for look in looks]
-    return [*listed, *noted, *(step.node_id for step in run.plan.steps)]
+    return [*listed, *noted, *(step.start.node_id for step in run.plan.steps)]
 
 
 def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     """See plugins/filter/_way_back.yml."""
     run = RunState(hostvars, hosts[0])
     notes = {host: run.of(host).rollback_note for host in hosts}
-    noted = {host: Former(**plain(note)) for host, note in notes.items() if note}
+    noted = {host: Former(**fields_in(Former, plain(note))) for host, note in notes.items() if note}
     stops = run.own.restart_journal or [asdict(former) for former in noted.values()]
     since = min((stop["at"] for stop in stops), default=0)
     down = "The cluster has been down for %.0f s." % (time.time() - since)
@@ -87,8 +86,7 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     usable = [host for host in hosts if not run.of(host).rollback_failure]
     left_out = [run.of(host).rollback_failure for host in hosts if host not in usable]
     try:
-        steps = plan_rollback(noted, usable)
-        steps = Node().once_more(steps, _used_ids(run))
+        steps = plan_rollback(noted, usable, _used_ids(run))
     except AetherError as error:
         return {**found, "obstacle": " ".join([*left_out, error.message])}
     members, formers = [step.node for step in steps], [noted[step.host] for step in steps]

@@ -26,7 +26,7 @@ def needs_window(step: Step, change: str) -> bool:
         return False
     if len(step.peers) == step.seats and step.action == "join":
         return False  # it completes a pair, and until then no dead seat heals
-    if change == "start" and step.action == "stop" and step.node not in step.running:
+    if change == "start" and step.action == "stop" and step.node not in step.before.running:
         return False  # it hangs
     return step.action != "join" or (step.new and change != "replace")
 
@@ -67,7 +67,7 @@ def steps_left(hostvars: Any, host: str = "", play: int = 1, group: str = "") ->
         return {}
     nodes = dict.fromkeys(later.node for later in plan.steps if later.number >= step.number)
     return {
-        "members": list(step.running),
+        "members": list(step.before.running),
         "since": plan.since if plan.change == "restart" else "",
         "msg": TEXT % (variables["aether_window"], ", ".join(nodes)),
     }

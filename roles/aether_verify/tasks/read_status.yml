@@ -5,7 +5,6 @@
 - name: Look at the members and the slices
   pragmatica.aether.aether_info:
     members: "{{ aether__run_end.members or omit }}"
-    moved: "{{ aether__plan.plan.moved | default([]) }}"
     settle_timeout: "{{ aether__run_end.status_timeout }}"
     # As the play status asks, so that it has nothing to add.
     gather: [members, lifecycle, slices, certificate]

@@ -151,11 +151,8 @@ def test_a_step_knows_the_hosts_that_the_play_has_lost():
 )
 def test_a_step_notes_what_has_to_follow_the_change(action, state, note):
     step = built(BOTH, action)
-    assert (step.as_data()["state"], step.unfinished_at_start, step.unfinished_at_end) == (
-        state,
-        note,
-        "",
-    )
+    assert step.as_data()["state"] == state
+    assert (step.unfinished_at_start, step.unfinished_at_end) == (note, "")
 
 
 def test_a_run_without_the_hook_keeps_its_note():
