@@ -122,6 +122,7 @@ REMEDIES = {
     "missing_jar": Remedy(SITE),
     "firewall": Remedy(SITE),
     "former_address": Remedy(RESTART),
+    "former_addresses": Remedy(FULL_RESTART),
     "not_applied": Remedy(RESTART),
     "not_enabled": Remedy(RESTART),
     "other_release": Remedy("upgrade"),
@@ -141,7 +142,7 @@ REMEDIES = {
 }
 
 
-def play_for(code: str, _unused: str = "", *, in_standby: bool = False) -> str:
+def play_for(code: str, *, in_standby: bool = False) -> str:
     """Return the play that ends a finding, with its options. Empty if there is none."""
     remedy = REMEDIES.get(code, BY_HAND)
     if in_standby and remedy.in_standby is not None:

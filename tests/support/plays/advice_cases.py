@@ -163,6 +163,10 @@ class Nodes(Advised):
         self.patches.setitem(vars(API), "read_view", distorted)
 
     def play(self, playbook, variables):
+        if playbook == "scale_slices":
+            count = int(variables["instances"])
+            self.task(blueprint, artifact=variables["artifact"], instances=count, stable_for=0.0)
+            return
         options = {"recover": True} if playbook == "recover" else {}
         if "remove" in variables:
             options["remove"] = variables["remove"].split(",")
@@ -183,7 +187,8 @@ class Nodes(Advised):
         entry = Site.host(self.site, name)
         process = self.world.running.get(name)
         if seen := entry["seen"]:
-            seen.update(foreign=[], command=["java"], standby=vars(self.note))
+            seen.update(foreign=[], command=["java"])
+            seen.update(standby=vars(self.note) if seen["peers"] else {})
             seen.update(hangs=bool(process and process.switches.hang))
             seen.update(self.drift.get(name, {}))
         return {**entry, "keeper_port": 1, "wanted": self.wanted}

@@ -18,7 +18,7 @@ from statistics import fmean
 from typing import Any
 
 from ...basics.findings import WARNING, Finding, Opening, about
-from ...host.config.rc4_node import Node
+from ..members.launch_rules import SIZES
 from .member_load import BUSY, IDLE, THRESHOLDS, Load, is_overloaded, overload
 from .sizing import (
     HEAP_WARNING_SHARE,
@@ -76,8 +76,8 @@ def advise(
     cluster is not healthy, else empty. Then no scaling is advised, nor if no member was measured.
     """
     now = len(loads)
-    least = min(Node.SIZES)
-    most = max(Node.SIZES)
+    least = min(SIZES)
+    most = max(SIZES)
 
     def fitting(count: int) -> int:
         """The next odd number that a cluster may have."""

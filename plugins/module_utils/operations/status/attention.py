@@ -6,10 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from textwrap import TextWrapper
-from typing import Any, Protocol
+from typing import Any
 
 from ...basics.causes import by_cause
 from ...basics.findings import Finding, Opening, about
@@ -51,12 +51,6 @@ RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days afte
 ITEM = TextWrapper(WIDTH, "- ", "  ", break_long_words=False, break_on_hyphens=False)
 
 
-class Advice(Protocol):
-    def of_members(
-        self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
-    ) -> list[Finding]: ...
-
-
 def flagged(code: str, problem: str, **values: object) -> Finding:
     """Make a finding. ``code``: its row in REMEDIES. ``values``: for the options of that play."""
     return Finding(code, problem, values=values)
@@ -67,9 +61,7 @@ def of_nodes(code: str, nodes: Sequence[str], text: str) -> list[Finding]:
     return [flagged(code, text % ", ".join(nodes), nodes=",".join(nodes))] if nodes else []
 
 
-def with_plays(
-    found: Sequence[Finding], _unused: str = "", *, in_standby: bool = False
-) -> list[Finding]:
+def with_plays(found: Sequence[Finding], *, in_standby: bool = False) -> list[Finding]:
     """Give each finding the playbook that ends it."""
     plays = [play_for(one.code, in_standby=in_standby).format(**one.values) for one in found]
     return [replace(finding, play=play) for finding, play in zip(found, plays)]

@@ -80,5 +80,4 @@ def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
     return [
         "%s not compared with the inventory (%s)."
         % ("The hosts were" if len(left) == len(hosts) else which, why),
-        "So 'can lose' is true only if the peer lists there have the present addresses.",
     ]

@@ -10,7 +10,6 @@ It fails only if a condition of ``wait_for`` is not met in time.
 from __future__ import annotations
 
 import time
-from dataclasses import replace
 from typing import Any
 
 from ...api.node_release import of_node
@@ -84,7 +83,6 @@ def run(params: Options, session: Session) -> Data:
             time.sleep(SECOND_LOOK)
             look = session.look()
         compared = compare(session, look, hosts) if params["compare"] else Comparison()
-        look = replace(look, moved=(*params["moved"], *compared.moved))
         document, troubles = gather(session, look, subsets)
         partly = bool(troubles) or not look.holds("majority")  # as also without a leader
         untrue = ["%s is false" % c.expression for c in conditions if not c.holds(document, partly)]

@@ -24,7 +24,8 @@ OTHER_MEMBERS = {
 CAUSES = {
     "down": {"no_adapter"},
     "former_address": {"not_replaced"},
-    "firewall": OTHER_MEMBERS,
+    "former_addresses": {"not_replaced"},
+    "firewall": {*OTHER_MEMBERS, "former_addresses"},
 }
 
 

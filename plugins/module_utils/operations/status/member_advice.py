@@ -12,11 +12,11 @@ from dataclasses import replace
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.members.ids import name_in
+from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.lost_hosts import way_without
 from ...cluster.members.seats import Seats
 from ...cluster.members.stuck_nodes import are_founders_stuck
 from ...cluster.remedies import REMEDIES, play_for
-from ...host.config.rc4_node import Node
 from .attention import flagged, of_nodes
 from .lost_members import outdated_inventory, removal, replacement
 
@@ -46,13 +46,6 @@ UNHEALTHY = (
     *("split_views", "not_on_duty"),
 )
 OF_SETUP = tuple(code for code in REMEDIES if not play_for(code) and code not in UNHEALTHY)
-
-
-class Advice:
-    def of_members(
-        self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
-    ) -> list[Finding]:
-        return of_members(look, hosts_up)
 
 
 def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
@@ -117,7 +110,7 @@ def _lost_hosts(look: Look, hosts_up: Collection[str]) -> list[str]:
 def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     """Advise on dead members that the inventory lacks."""
     dead = sorted(map(name_in, look.absent))
-    if len(look.ids) in Node.SIZES and not new:
+    if len(look.ids) in SIZES and not new:
         return removal(dead)
     return replacement(
         dead,

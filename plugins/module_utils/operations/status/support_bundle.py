@@ -20,7 +20,7 @@ from ...cluster.members.host import Host, read_hosts
 from ...cluster.members.planner import plan_members
 from ...cluster.report import status_table
 from ..members.plan import plan_info
-from ..members.plan.hosts import wanted
+from ..members.plan.hosts import observed, wanted
 from ..members.plan.plan_checks import silent
 from ..session import Session, common_result
 from .document import SUBSETS, gather
@@ -60,10 +60,12 @@ def left_to_do(params: Options, look: Look, hosts: list[Host]) -> list[str]:
     options = with_defaults(plan_info.ARGUMENT_SPEC, **params)
     options["confirmed_dead"] = [params["replace"]] if params["replace"] else []
     change = "remove" if params["remove"] else "replace" if params["replace"] else "add"
-    want = wanted({**options, "change": change}, hosts)
-    plan = plan_members(look, want)
+    options["change"] = change
+    want = wanted(options, hosts)
+    seen = observed(options, hosts)
+    plan = plan_members(look, want, seen)
     if plan.done:
-        plan = plan_members(look, replace(want, change="upgrade"))
+        plan = plan_members(look, replace(want, change="upgrade"), seen)
     if any(refusal.code == "no_majority" for refusal in plan.refusals):
         return ["First the cluster needs its majority again."]
     found = [refusal.sentence for refusal in silent(hosts, look, plan)]

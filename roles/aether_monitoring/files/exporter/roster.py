@@ -75,7 +75,6 @@ class Roster:
         leaving = self._stopping.union(self._stopped, *self._dropped.values())
         return tuple(sorted(self._running | (self._joined - leaving))) or self._configured
 
-
     def follow(self, views: Sequence[View], keepers: KeepersWord) -> None:
         """Take in one poll."""
         answering = [view for view in views if view.answers and view.node_id == view.name]

@@ -32,8 +32,8 @@ from support.hosts.scraping import (
     scrape,
     watch,
 )
-from support.hosts.watching_shop import CART, SHOP, Shop, shop
 from support.hosts.watching import lay_out
+from support.hosts.watching_shop import CART, SHOP, Shop, shop
 from support.plays.status_results import SAVED
 
 pytestmark = pytest.mark.lengthy

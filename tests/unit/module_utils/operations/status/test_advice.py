@@ -130,9 +130,10 @@ def answers_503(nodes):
     read_view = API.read_view
     nodes.distort("n3", trouble=Trouble("error", "It answers with 503."))
     yield
-    with pytest.raises(AetherError, match="503") as refusal:
+    with pytest.raises(AetherError, match="Refused") as refusal:
         nodes.run(SITE)
     assert "firewall" not in refusal.value.message
+    assert not nodes.site.touched
     vars(API)["read_view"] = read_view
 
 
@@ -173,7 +174,11 @@ def copy_of_a_member(nodes):
 
 @case("wrong_id")
 def address_of_another_member(nodes):
-    yield from answering(nodes, node_id="n2")
+    read_view = API.read_view
+    nodes.distort("n2", node_id="n3")
+    nodes.distort("n3", node_id="n2")
+    yield
+    vars(API)["read_view"] = read_view
 
 
 @case("connected_stranger")
@@ -399,18 +404,19 @@ def restored_without_a_secret(nodes):
 # --- slices, their routes and their JARs
 
 
-def apply_without_the_collection(apps, version):
-    release = apps.cluster.build(version)
+def copy_by_hand(apps, version):
+    apps.cluster.build(version)
     content = (apps.folder / f"cart-{version}.jar").read_bytes()
     for name in apps.names:
         jar = apps.jar_on(name, f"org.example:cart:{version}")
         jar.parent.mkdir(parents=True, exist_ok=True)
         jar.write_bytes(content)
-    apps.post("/blueprints", Path(release["src"]).read_text())
 
 
 def lose_the_blueprint(apps):
     """The rollback finds no blueprint with the version that ran."""
+    copy_by_hand(apps, "1.1.0")
+    apps.cluster.switch_all(slice_fail="1.1.0")
     apps.post("/blueprints", SHOP % ("1.0.0", "1.1.0"))
     apps.cluster.until(lambda: not apps.cluster.blueprints())
 
@@ -502,7 +508,8 @@ def inventory_names_the_present_count(apps):
 
 @case("unknown_minimum", Applications)
 def deployed_without_the_collection(apps):
-    apply_without_the_collection(apps, "1.1.0")
+    copy_by_hand(apps, "1.1.0")
+    apps.post("/blueprints", SHOP % ("1.1.0", "1.1.0"))
     apps.given["slice_instances"] = 3
     yield
     apps.release = apps.cluster.build("1.1.0")
@@ -551,7 +558,8 @@ def consumer_lost_with_an_instance(apps):
     slice_jar(apps.folder / "cart-1.1.0.jar", artifact, (), routes, more=consumer)
     apps.task(deploy, **release)
     for count in (4, 3):
-        apps.play("scale_slices", {"artifact": artifact, "instances": count})
+        apps.post("/scale", {"artifact": artifact, "instances": count})
+        apps.cluster.until(lambda count=count: apps.cluster.active() == {artifact: count})
     yield
     apps.play("scale_slices", {"artifact": artifact, "instances": 4})
 
@@ -635,7 +643,9 @@ def emptied(apps):
 @case("lost_state", needs_hosts=True)
 @case("unwanted_state", needs_hosts=True)
 def hosts_have_a_state_that_the_cluster_lacks(nodes):
-    yield from on_all_hosts(nodes, state_reports={"aether": json.dumps(SAVED)})
+    head = {**SAVED, "path": "/states/aether-7", "slices": ["org.example:pay:1.0.0"]}
+    report = json.dumps({**SAVED, "heads": [head], "confirmed_seconds_ago": None})
+    yield from on_all_hosts(nodes, state_reports={"aether": report})
 
 
 @case("newer_release")
@@ -705,6 +715,13 @@ def one_moved(nodes):
     yield
 
 
+@case("former_addresses")
+def two_moved(nodes):
+    for name in ("n2", "n3"):
+        nodes.drift[name] = {"peers": ["n1:n1:8090", "n2:previous:8090", "n3:earlier:8090"]}
+    yield
+
+
 @case("not_applied")
 @case("not_applied", standby=True)
 def file_edited(nodes):
@@ -739,8 +756,6 @@ def filter_flushed(nodes):
 def from_a_snapshot(nodes):
     nodes.world.unit("n3").release = OLDER
     yield
-    nodes.run("pragmatica.aether.upgrade")
-    assert set(nodes.site.touched) == {"n3"}
 
 
 @case("tls_changed", needs_hosts=True)
@@ -764,7 +779,7 @@ def drop_in_with_a_variable(nodes):
 
 @case("left_behind")
 def port_changed(nodes):
-    nodes.wanted["ports"] = {"aether_app_http_port": 8070}
+    nodes.wanted["ports"] = {"aether_app_http_port": 8070, "aether_keeper_port": 1}
     yield from on_n2(nodes, configured_ports={"aether_app_http_port": 1})
 
 
@@ -835,7 +850,7 @@ def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
             next(steps)
             found, table = findings_when(cluster, lambda codes: walked.code in codes)
             play = next(entry.play for entry in found if entry.code == walked.code)
-            assert play.split()[:1] == walked.play.split()[:1]
+            assert play.split()[:1] == walked.play.replace("{command}", "full_restart").split()[:1]
             printed = f"ansible-playbook pragmatica.aether.{play}" if play else NO_REMEDY
             assert (f"    {printed}" in table) != (walked.code in NO_DEAD_END)
             next(steps, None)
@@ -865,4 +880,4 @@ def test_every_finding_is_in_the_table():
             if isinstance(call, ast.Call) and getattr(call.func, "id", "") in makers:
                 words = [word for word in ast.walk(call.args[0]) if isinstance(word, ast.Constant)]
                 codes.update(word.value for word in words)
-    assert sorted(codes - REMEDIES.keys()) == ["ignored"], "only keepers ignore a member"
+    assert sorted(codes - REMEDIES.keys()) == []

@@ -141,7 +141,7 @@ def test_an_old_entry_matters_only_where_an_instance_is_missing():
     assert "Not of" not in found.sentence
 
 
-@pytest.mark.parametrize("cause", ["not_added", "not_replaced", "not_removed"])
+@pytest.mark.parametrize("cause", ["not_added", "not_replaced", "not_removed", "former_addresses"])
 def test_a_missing_filter_is_told_after_what_keeps_site_from_loading_it(cause):
     kinds = {"n1": FILTER_MISSING, "n2": FILTER_OUTDATED}
     missing, outdated = merged(
