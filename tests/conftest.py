@@ -28,7 +28,7 @@ def link(place, target):
 def make_importable():
     link(COLLECTIONS / "ansible_collections" / "pragmatica" / "aether", ROOT)
     link(ROOT / ".dev" / "programs" / "aether", ROOT / "plugins" / "module_utils")  # for the type checker
-    folders = ("contract", "tree", "plays", "faults", "gates", "sandbox", "sandbox/compiled", "sandbox/node", "tools")
+    folders = ("contract", "tree", "plays", "gates", "sandbox", "sandbox/compiled", "sandbox/node", "tools")
     for path in (COLLECTIONS, ROOT / "tests", *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:
             sys.path.insert(0, str(path))
@@ -36,10 +36,6 @@ def make_importable():
 
 
 make_importable()  # now, because pytest reads the other conftest.py files before it configures
-
-
-def pytest_addoption(parser):
-    parser.addoption("--kept", type=Path, help="keep here which files have passed, and run those no more")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -74,8 +70,8 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    for plugin in ("quick_tests", "unit_clock", "retries", "without_sandbox", "kept_results"):
+    for plugin in ("quick_tests", "unit_clock", "retries", "without_sandbox"):
         config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.
-    settings.register_profile("patient", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+    settings.register_profile("patient", settings.default, derandomize=True, deadline=None, suppress_health_check=[HealthCheck.too_slow])
     settings.load_profile("patient")

@@ -39,7 +39,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [again, slow, large, contract, faults, ecosystem]
+        part: [series, release]
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 360
@@ -55,8 +55,8 @@ jobs:
             3.11
             3.12
             3.13
-      - name: Run one of the parts that only --all has
-        run: sudo env "PATH=$PATH" bin/test --all ${{ matrix.part }}
+      - name: Run one of the parts that run only on request
+        run: sudo env "PATH=$PATH" bin/test ${{ matrix.part }}
 
   system-python:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -93,4 +93,4 @@ jobs:
       - name: Install the newest pre-release of ansible-core
         run: sudo .dev/venv/bin/pip install --upgrade --pre ansible-core
       - name: Run the unit tests
-        run: sudo env "PATH=$PATH" bin/test unit lengthy processes
+        run: sudo env "PATH=$PATH" bin/test unit lengthy

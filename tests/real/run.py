@@ -2,279 +2,204 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Run the collection's plays on sandbox hosts with a real aether-node.jar, and measure them."""
+"""Run the playbooks on a real cluster on sandbox hosts, and measure each change.
+
+Without a command, it runs one life of a cluster. tests/real/README.md has the variables.
+"""
 
 from __future__ import annotations
 
 import argparse
-import contextlib
-import hashlib
-import json
+import random
+import signal
+import subprocess
 import sys
-import tempfile
-import time
-import tomllib
-import traceback
+from collections.abc import Iterable
+from functools import partial
 from pathlib import Path
-from typing import Iterator, List
 
-ROOT = Path(__file__).resolve().parents[2]
-for folder in ("tests", "tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node", ".dev/collections"):
-    sys.path.insert(0, str(ROOT / folder))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
 
-import large  # noqa: E402
-import members  # noqa: E402
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import of_jar  # noqa: E402
-from api_keys import LabWithKey, LabWithOperatorKey  # noqa: E402
-from built import Application  # noqa: E402
-from client import Ask  # noqa: E402
-from cluster import SMALL, Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
-from database import served  # noqa: E402
-from lab import Lab  # noqa: E402
-from results import OPERATOR_KEY, PROCESSORS, WITH_TOPICS, Results  # noqa: E402
-from scenarios import SCENARIOS  # noqa: E402
-from topics import Topic, read_topics  # noqa: E402
+from hosts import SandboxError
+from harness import alerts, changes, deployment, life, nodes, plays, proxy, rows
+from harness.bed import HOSTS, Bed, RowFailed
+from harness.row import measure
 
-FOLDER = ROOT / ".dev" / "real"
-OF_RC4 = "\n\nFor a JAR of 1.0.0-rc4 or later, see: bin/test real members --help"
+FOUNDERS = {f"n{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
 
 
-def read_requests(path: str) -> tuple[Ask, ...]:
+def parse(arguments: list[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="bin/test real", description=__doc__)
+    verbs = parser.add_subparsers(dest="verb", required=True)
+    measuring = argparse.ArgumentParser(add_help=False)
+    add = measuring.add_argument
+    add("-e", dest="variables", action="append", default=[], help="for each playbook")
+    add("--show", action="store_true", help="print the playbooks' output as it comes")
+    add("--patience", type=float, default=180, help="seconds of each wait; default %(default)s")
+    add("--seed", type=int, help="of the choice of members, and of a series")
+    add("--thrice", action="store_true", help="each playbook as a dry run, for real, and again")
+    add("--keep-going", action="store_true", help="go on after a row that has failed")
+    add("--change", choices=changes.CHANGES, default="grow", help="of killed-playbook")
+    add("--after", type=float, default=30, help="seconds until killed-playbook kills")
+
+    verbs.add_parser("up", help="start the hosts and HAProxy")
+    verbs.add_parser("reset", help="start again with empty hosts")
+    verbs.add_parser("down", help="remove the hosts and HAProxy; results and logs stay")
+    verbs.add_parser("status", help="show each host's node, and what the cluster lacks")
+    verb = verbs.add_parser("run", parents=[measuring], help="measure rows")
+    verb.add_argument("rows", nargs="+", choices=rows.ROWS, metavar="|".join(rows.ROWS))
+    verbs.add_parser("life", parents=[measuring], help="from site to uninstall, on new hosts")
+    verb = verbs.add_parser("series", parents=[measuring], help="measure random rows")
+    verb.add_argument("--largest", type=int, choices=(5, 7), default=7, help="most members")
+    verb.add_argument("--count", type=int, default=20)
+    verb.add_argument("--rows", nargs="+", choices=rows.IN_SERIES, default=rows.IN_SERIES)
+    verb = verbs.add_parser("sh", help="run a shell command on a member or a host")
+    verb.add_argument("host")
+    verb.add_argument("command", nargs=argparse.REMAINDER)
+    verb = verbs.add_parser("get", help="ask the management port of a member or a host")
+    verb.add_argument("host")
+    verb.add_argument("path")
+    verb = verbs.add_parser("play", help="run a playbook with the present inventory, unmeasured")
+    verb.add_argument("playbook", help="a name in the collection, or the whole path of a file")
+    verb.add_argument("arguments", nargs=argparse.REMAINDER)
+    verb = verbs.add_parser("measure", parents=[measuring], help="run a playbook under traffic")
+    verb.add_argument("playbook")
+    verb = verbs.add_parser("members", help="say who the members are, after a change by hand")
+    verb.add_argument("members", nargs="+", metavar="NAME=HOST")
+    verbs.add_parser("watch", help="start the exporter and Prometheus, or start them again")
+    verbs.add_parser("unwatch", help="stop them")
+    verb = verbs.add_parser("alerts", help="show when alerts were pending or firing")
+    verb.add_argument("--minutes", type=int, default=120)
+    verbs.add_parser("query", help="ask Prometheus").add_argument("expression")
+    return parser.parse_args(arguments or ["life"])
+
+
+def up(bed: Bed) -> None:
+    bed.up()
+    plays.write_project(bed)
+    plays.write_inventory(bed, bed.state.members or FOUNDERS, {})
+    proxy.start(bed)
+    print(f"The hosts {', '.join(HOSTS)} are up, HAProxy is {proxy.address(bed)}: {bed.folder}")
+
+
+def watch(bed: Bed) -> None:
+    """The packet filters must admit this machine, which a cluster that runs learns from site."""
+    is_first = not bed.monitoring.exists()
+    bed.monitoring.mkdir(exist_ok=True)
+    plays.write_inventory(bed, bed.state.members or FOUNDERS, {})
+    if is_first and bed.state.members and plays.play(bed, "site", [], bed.new_log("site")):
+        bed.monitoring.rmdir()
+        raise RowFailed(f"site has not admitted the exporter; see {bed.logs}")
+    alerts.start(bed)
+
+
+def down(bed: Bed) -> None:
+    alerts.stop(bed)
+    proxy.stop(bed)
+    bed.down()
+
+
+def set_members(bed: Bed, pairs: list[str]) -> None:
+    members = {name: host for name, _, host in (pair.partition("=") for pair in pairs)}
+    plays.write_inventory(bed, members, {})
+    bed.state.members, bed.state.unfinished = members, None
+    bed.state.used_hosts = sorted({*bed.state.used_hosts, *members.values()})
+    bed.save()
+
+
+def show_status(bed: Bed) -> None:
+    print("members:", bed.state.members, "unfinished:", bed.state.unfinished)
+    for host in HOSTS:
+        if status := nodes.status_on(bed, host):
+            voters = ",".join(sorted(nodes.voters_in(status)))
+            print(host, status["nodeId"], "leader:", status["leader"], "voters:", voters)
+    if bed.state.members:
+        print(nodes.fault_of_cluster(bed) or "seats, slices and copies are whole")
+
+
+def run(bed: Bed, chosen: Iterable[tuple[str, rows.Action]], options: argparse.Namespace) -> int:
+    chance = random.Random(options.seed)
+    code = 0
+    for name, action in chosen:
+        if not measure(bed, name, action, options, chance):
+            code = 1
+            if not options.keep_going:
+                break
+    return code
+
+
+def run_life(bed: Bed, options: argparse.Namespace) -> int:
+    options.thrice = True
+    options.seed = options.seed or life.SEED
+    bed.results.unlink(missing_ok=True)
     try:
-        entries = tomllib.loads(Path(path).read_text(encoding="utf-8"))["request"]
-        return tuple(Ask(**entry) for entry in entries)
-    except (OSError, ValueError, KeyError, TypeError) as error:
-        raise argparse.ArgumentTypeError(f"{path} must be TOML with [[request]] tables of path, body and expect ({error})") from error
+        code = run(bed, [(name, rows.ROWS[name]) for name in life.ROWS], options)
+    finally:
+        down(bed)
+    if code == 0:
+        life.write_figures(bed)
+    return code
 
 
-def topics_in(path: str) -> tuple[Topic, ...]:
-    try:
-        return read_topics(Path(path))
-    except (OSError, ValueError, KeyError, TypeError) as error:
-        raise argparse.ArgumentTypeError(f"{path} must be TOML with [[topic]] tables of path, body and subscribers ({error})") from error
-
-
-def repeated(word: str) -> List[str]:
-    """Turn NAME:3 into three times NAME."""
-    name, _, times = word.partition(":")
-    return [name] * int(times) if times.isdecimal() and int(times) else [word]
-
-
-def parse(arguments: List[str]) -> argparse.Namespace:
-    listed = "\n".join("  %-26s %s" % (name, run.__doc__) for name, run in SCENARIOS.items())
-    parser = argparse.ArgumentParser(
-        prog="bin/test real",
-        description=__doc__,
-        epilog="scenarios, in the order in which they run:\n" + listed + OF_RC4,
-        formatter_class=argparse.RawDescriptionHelpFormatter,
-    )
-    add = parser.add_argument
-    add("scenarios", nargs="*", metavar="SCENARIO", help="by default all; NAME:3 runs one three times in a row")
-    add("--in-order", action="store_true", help="run the scenarios in the order in which they are given")
-    add("--jar", type=Path, metavar="PATH", help="a real aether-node.jar")
-    add("--slice", type=Path, metavar="PATH", help="the JAR of a slice that the node can run")
-    add(
-        "--route", default="/ping", help="a path of the slice for GET requests; default %(default)s"
-    )
-    add(
-        "--schema",
-        type=Path,
-        metavar="PATH",
-        help="SQL for the tables of the slice: the nodes get a PostgreSQL database with them",
-    )
-    add(
-        "--application",
-        type=Path,
-        metavar="PATH",
-        help="the blueprint of an application of several slices, or its JAR with migrations (with"
-        " --schema /dev/null); by default Maven builds tests/real/market",
-    )
-    add(
-        "--application-jars",
-        type=Path,
-        action="append",
-        metavar="FOLDER",
-        help="its slices and libraries, such as ~/.m2/repository; by default beside the blueprint",
-    )
-    add("--application-route", default="", metavar="PATH", help="a path of it for GET requests")
-    add(
-        "--application-post",
-        nargs=2,
-        default=(),
-        metavar=("PATH", "JSON"),
-        help="what clients POST to it in the scenarios 'graceful-...'; by default they GET its route",
-    )
-    add(
-        "--application-requests",
-        type=read_requests,
-        default=(),
-        metavar="PATH",
-        help="TOML with a [[request]] for each of its slices, which clients send in turn: path, body"
-        " (makes it a POST) and expect (a part of the right answer; else any 2xx is right)",
-    )
-    add(
-        "--topics",
-        type=topics_in,
-        default=(),
-        metavar="PATH",
-        help="TOML with a [[topic]] for each of its topics, as tests/real/topics.py shows: clients"
-        " also publish, and lost messages are counted; needs --schema",
-    )
-    add(
-        "--processors",
-        type=int,
-        default=8,
-        metavar="N",
-        help="each node counts so many processors. It takes the load of this whole machine for its"
-        " own, so with few the autoscaler never scales down; default %(default)s, 0 for the real number",
-    )
-    add("--api-keys", action="store_true", help="the nodes require an API key")
-    add(
-        "--operator-key",
-        action="store_true",
-        help="as --api-keys, but once --application is deployed behind HAProxy, aether_api_key has"
-        " only the role OPERATOR",
-    )
-    add("--linger", type=float, default=Settings.linger, metavar="SECONDS", help="how long clients go on after a play; default %(default)s")
-    add("--minutes", type=float, default=Settings.minutes, help="of random-plays; default %(default)s")
-    add("--seed", type=int, default=Settings.seed, help="of random-plays and of random ids; default %(default)s")
-    add("--config", type=Path, metavar="PATH", help="TOML with sections that it needs, such as topics")
-    add("--runs", type=int, default=1, help="how many times to run the scenarios")
-    add(
-        "--write-every",
-        type=float,
-        default=0,
-        metavar="SECONDS",
-        help="write to the cluster meanwhile",
-    )
-    add(
-        "-e",
-        dest="variables",
-        action="append",
-        default=[],
-        metavar="NAME=VALUE",
-        help="for every play",
-    )
-    add("--table", type=Path, default=ROOT / "docs" / "real.md", help="default docs/real.md")
-    add("--pool", default="real", help="name of the sandbox hosts' pool; default %(default)s")
-    options = parser.parse_intermixed_args(arguments)
-    options.api_keys |= options.operator_key
-    options.scenarios = [name for word in options.scenarios for name in repeated(word)]
-    unknown = [name for name in options.scenarios if name not in SCENARIOS]
-    if unknown:
-        parser.error("unknown scenario %s; see bin/test real --help" % ", ".join(unknown))
-    if not (options.jar and options.slice):
-        missing = (
-            "--jar PATH (a real aether-node.jar)"
-            if not options.jar
-            else "--slice PATH (the JAR of a slice)"
-        )
-        parser.exit(2, "bin/test real needs %s, which is not part of this project.\n" % missing)
-    if options.topics:
-        if not (options.schema and options.application):
-            parser.error("--topics needs --application and --schema")
-        slices = {artifact.split(":")[1] for artifact in application_of(options).slices}
-        if strangers := {name for topic in options.topics for name in topic.subscribers} - slices:
-            parser.error(f"the application has no slice {', '.join(sorted(strangers))}, which --topics names")
-    release = of_jar(str(options.jar))
-    if release and release.generation == "rc4":
-        parser.error("these scenarios are for the April builds; see bin/test real members --help")
-    if not (options.in_order and options.scenarios):
-        options.scenarios = sorted(options.scenarios or SCENARIOS, key=list(SCENARIOS).index)
-    return options
-
-
-def application_of(options: argparse.Namespace) -> Application | None:
-    if not options.application:
-        return None
-    file = options.application.resolve()
-    folders = tuple(folder.resolve() for folder in options.application_jars or [file.parent])
-    post = (Ask(*options.application_post),) if options.application_post else ()
-    return Application(file, folders, options.application_route, options.application_requests + post)
-
-
-def kind_of_lab(options: argparse.Namespace) -> type[Lab]:
-    if options.operator_key:
-        return LabWithOperatorKey
-    return LabWithKey if options.api_keys else Lab
-
-
-@contextlib.contextmanager
-def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
-    """Provide empty hosts, and the database if there is a schema."""
-    results = Results(FOLDER / "results.jsonl", options.table)
-    writes = ["a write every %g s" % options.write_every] if options.write_every else []
-    with_database = ["with a database"] if options.schema else []
-    with_keys = ["with API keys"] if options.api_keys else []
-    with_topics = [WITH_TOPICS] if options.topics else []
-    processors = [f"{PROCESSORS} {options.processors}"] if options.processors else []
-    release = of_jar(str(options.jar))
-    run_of = {
-        "release": release.name if release else hashlib.sha256(options.jar.read_bytes()).hexdigest()[:12],
-        "conditions": ", ".join([*options.variables, *writes, *with_database, *with_keys, *with_topics, *processors]) or "-",
+def act(bed: Bed, options: argparse.Namespace) -> int:
+    verb = options.verb
+    if verb == "life":
+        plays.real_jar()
+        deployment.repository()
+    if verb in ("down", "reset", "life"):
+        down(bed)
+    if verb in ("up", "reset", "life"):
+        up(bed)
+    if verb in ("up", "reset", "down"):
+        return 0
+    if not bed.pool.exists:
+        raise RowFailed("There are no hosts; run 'up' first.")
+    if verb == "run":
+        return run(bed, [(name, rows.ROWS[name]) for name in options.rows], options)
+    if verb == "measure":
+        action = partial(rows.any_playbook, playbook=options.playbook)
+        return run(bed, [(options.playbook, action)], options)
+    if verb == "life":
+        return run_life(bed, options)
+    if verb == "series":
+        options.seed = random.randrange(10000) if options.seed is None else options.seed
+        print("seed", options.seed)
+        chance = random.Random(options.seed)
+        chosen = rows.series(bed, chance, options.count, options.rows, options.largest)
+        return run(bed, chosen, options)
+    if verb == "sh":
+        command = ["sh", "-c", " ".join(options.command)]
+        return subprocess.run(bed.pool.inside(bed.host_of(options.host), command)).returncode
+    if verb == "get":
+        status, text = nodes.ask(bed, bed.host_of(options.host), options.path)
+        print(text)
+        return int(status != 200)
+    if verb == "play":
+        log = bed.new_log(Path(options.playbook).stem)
+        return plays.play(bed, options.playbook, options.arguments, log, is_shown=True)
+    watching = {
+        "watch": watch,
+        "unwatch": alerts.stop,
+        "alerts": lambda bed: alerts.show_alerts(bed, options.minutes),
+        "query": lambda bed: alerts.show_values(bed, options.expression),
     }
-
-    def report(record: dict) -> None:
-        is_operator = options.operator_key and lab.is_deployed
-        with_role = {"conditions": f"{run_of['conditions']}, {OPERATOR_KEY}"} if is_operator else {}
-        results.add({**run_of, **with_role, **record, "at": time.strftime("%Y-%m-%dT%H:%M:%S")})
-        known = {name: value for name, value in record.items() if value is not None}
-        print("    " + ", ".join("%s: %s" % pair for pair in known.items()), flush=True)
-
-    play_options = [word for variable in options.variables for word in ("-e", variable)]
-    with contextlib.ExitStack() as stack:
-        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        is_large = any(SCENARIOS[name] in large.SCENARIOS for name in options.scenarios)
-        hosts = ids(max(large.SIZES) if is_large else 7)
-        lab = stack.enter_context(kind_of_lab(options)(options.pool, hosts, folder))
-        lab.pool.add_witness()  # so the playbooks go through ssh, as they do by default
-        lab.jar = options.jar.resolve()
-        lab.skips_drains = False
-        database = None
-        if options.schema:
-            database = stack.enter_context(served(options.schema, lab.pool.facts["network"]))
-        config = tomllib.loads(options.config.read_text(encoding="utf-8")) if options.config else {}
-        config.update(database.section if database else {})
-        variables = {"aether_config": config, **(lab.key_variables if options.api_keys else {})}
-        if options.processors:
-            counted = f"-XX:ActiveProcessorCount={options.processors}"
-            variables["aether_java_options"] = [*SMALL["aether_java_options"], counted]
-        if config or options.api_keys or options.processors:
-            config_file = folder / "config.json"
-            config_file.write_text(json.dumps(variables), encoding="utf-8")
-            play_options += ["-e", f"@{config_file}"]
-        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), variables, options.linger, options.minutes, options.seed, options.topics)
-        yield Cluster(lab, Slice.read(options.slice, options.route), settings, database)
+    if verb in watching:
+        watching[verb](bed)
+        return 0
+    if verb == "members":
+        set_members(bed, options.members)
+    show_status(bed)
+    return 0
 
 
-def succeeds(name: str, cluster: Cluster) -> bool:
-    """Run a scenario. After a failure that may have damaged the cluster, the next one forms a new one."""
-    try:
-        SCENARIOS[name](cluster)
-    except (AssertionError, OSError) as failure:
-        if isinstance(failure, OSError):
-            traceback.print_exc()
-        if not isinstance(failure, TargetMissed):
-            cluster.members = {}
-        print(f"    FAILED: {failure}", flush=True)
-        return False
-    return True
-
-
-def main(arguments: List[str]) -> int:
-    if arguments[:1] == ["members"]:
-        return members.main(arguments[1:])
+def main(arguments: list[str]) -> int:
     options = parse(arguments)
-    names = options.scenarios * options.runs
-    count = len(names)
-    failed = 0
-    with hosts_for(options) as cluster:
-        for number, name in enumerate(names, start=1):
-            print(f"\n=== {time.strftime('%T')} {number} of {count}: {name}", flush=True)
-            if not succeeds(name, cluster):
-                failed += 1
-    print("\n%d of %d scenarios succeeded; see %s" % (count - failed, count, options.table))
-    return 1 if failed else 0
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that a playbook ends, too
+    try:
+        return act(Bed(), options)
+    except (RowFailed, SandboxError) as error:
+        print(error, file=sys.stderr)
+        return 1
 
 
 if __name__ == "__main__":

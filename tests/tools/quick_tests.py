@@ -15,8 +15,8 @@ from pathlib import Path
 import pytest
 
 TESTS = Path(__file__).resolve().parents[1]
-FOLDERS = (TESTS / "unit", TESTS / "released", TESTS / "gates")
-LONGER = {"every_core", "large", "lengthy", "overrides", "processes", "slow"}
+FOLDERS = (TESTS / "unit", TESTS / "released", TESTS / "gates", TESTS / "tree")
+LONGER = {"every_core", "lengthy", "overrides", "processes", "slow"}
 
 
 def _has_quick_tests(path: Path) -> bool:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import argparse
-import hashlib
 import os
 import re
 import shlex
@@ -29,42 +28,15 @@ from outcome import Outcome, read_outcome
 ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
 PROGRESS_EVERY = 25  # seconds
-FAULTS = "tests/faults/faults.md"
 LINT = "tests/tree/test_lint.py"
-SANITY = "tests/ecosystem/test_quick_sanity.py"
 RUNBOOK = "tests/scenarios/test_molecule.py::test_the_main_job"
 QUICKSTART = "tests/scenarios/test_quickstart_local.py"
 MAIN_JOB = f"{RUNBOOK} {QUICKSTART}" if why_no_sandbox() else RUNBOOK
-SWITCHOVER = "test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
-ROLES = "tests/scenarios/test_molecule.py::test_scenario[roles]"
-WHOLE = "tests/scenarios/test_molecule.py::test_the_whole_runbook"
-DESELECTED = f"--deselect={RUNBOOK} --deselect={WHOLE} --deselect={ROLES}"
-SCENARIOS = f"tests/scenarios {DESELECTED} --ignore={QUICKSTART}"
-
-
-def in_order(folder: str, names: str) -> list[str]:
-    """The test files of a folder: first those in ``names``, then the others."""
-    first = [f"{folder}/test_{name}.py" for name in names.split()]
-    all_files = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
-    return first + sorted(all_files - set(first))
-
-
-# The longest files begin first. The part again runs recover.
-PLAYS = in_order(
-    "tests/plays",
-    "disasters plays_of_applications plays_of_members plays_on_rc4 recover how_a_run_ends",
-)
-FAULT_TESTS = in_order(
-    "tests/faults", "own_roles changing life_on_rc4 jump_host full_restart replacing_on_rc4"
-)
-OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
-# Two clusters at once leave a quarter of two cores idle. Tests of faults judge by the clock, so
-# they must not be slowed down further.
+# Two clusters at once leave a quarter of two cores idle.
 CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 CLUSTERS = min(max(3, CORES * 3 // 2), 6)
-ON_HOSTS = f"-v --durations=100 -n {CLUSTERS}"
-UNIT = "tests/unit tests/released"
-IN_CI = "not every_core and not slow and not large"
+ON_HOSTS = f"-v --durations=30 -n {CLUSTERS}"
+WITHOUT_HOSTS = "tests/unit tests/released tests/gates tests/contract"
 RETRY_MARKED = "AETHER_RETRY=1"  # see retries.py
 
 
@@ -75,104 +47,71 @@ class Part:
     name: str
     what: str
     arguments: str  # as in a shell
-    always: bool = False  # also without --all
     beside: bool = False  # it only computes, with the processor time that other parts leave
     settings: tuple[str, ...] = ()  # of the environment, as NAME=VALUE
 
 
-PARTS = (
+QUICK_PARTS = (
     Part(
         "tree",
         "ruff, and what must or must not be in the tree",
-        f"tests/tree --ignore={LINT} -m 'not slow and not lengthy'",
-        always=True,
+        f"tests/tree --ignore={LINT} -m 'not lengthy'",
         beside=True,
     ),
     Part(
         "unit",
         "decisions, client and operations, in virtual time",
-        f"{UNIT} -m quick -n logical",
-        always=True,
+        "tests/unit tests/released -m quick",
         beside=True,
     ),
     Part(
         "gates",
         "each safety condition is true and false, and gates fail on hosts that need no root",
-        "tests/gates -m quick -n logical --dist=load",
-        always=True,
+        "tests/gates -m quick",
         beside=True,
     ),
     Part(
         "runbook",
         "add_node, as in the scaling runbook: in Molecule, or without hosts as the quickstart",
         f"{MAIN_JOB} -v",
-        always=True,
         settings=(RETRY_MARKED,),
     ),
-    Part(
-        "processes",
-        "further gates, and unit tests that wait for programs such as ansible-playbook",
-        f"{UNIT} tests/gates -m 'processes and {IN_CI}'",
-        settings=(RETRY_MARKED,),
-    ),
+)
+LONGER_PARTS = (
     Part(
         "lengthy",
-        "the longer unit tests, such as those that move instances, and mypy and other rules",
-        f"{UNIT} tests/tree tests/gates -m 'lengthy and not processes and {IN_CI}' -n {CORES // 2}",
-        beside=True,
-    ),
-    Part("ansible-lint", "its profile production", f"{LINT} -m 'not slow'", beside=True),
-    Part("sanity", "the quick checks of ansible-test sanity", SANITY, beside=True),
-    Part("quickstart", "bin/quickstart without privileges", f"{QUICKSTART} -v"),
-    Part(
-        "switchover",
-        "one switchover under requests, and a second run without a change",
-        f"tests/faults/{SWITCHOVER} -v",
-    ),
-    Part(
-        "overrides",
-        "only its own variable lifts a refusal of a playbook, or allows a loss",
-        f"tests/gates -m overrides -n {CLUSTERS} --dist=load",
+        "the longer unit tests and gates, the recordings of real nodes, and the type checker",
+        f"{WITHOUT_HOSTS} tests/tree --ignore={LINT} -n {CLUSTERS}"
+        " -m 'not quick and not slow' --durations=30",
         settings=(RETRY_MARKED,),
-    ),
-    Part(
-        "plays",
-        "the whole runbook, the roles, disasters, and each other playbook except switchover",
-        f"{WHOLE} {ROLES} {' '.join(PLAYS)} -m 'not slow and not in_molecule' {ON_HOSTS}",
-        settings=(RETRY_MARKED,),
-    ),
-    Part(
-        "again",
-        "no playbook of the manual changes anything with --check, or in a second run",
-        f"{' '.join(OF_README)} {ON_HOSTS}",
-        settings=(RETRY_MARKED, "AETHER_PLAYS_AGAIN=1"),
-    ),
-    Part(
-        "slow",
-        "long series, the playbook recover, and further runs of playbooks",
-        f"{UNIT} tests/tree tests/gates tests/plays -m slow {ON_HOSTS}",
-        settings=(RETRY_MARKED,),
-    ),
-    Part("large", "simulated nodes grow to 15 members, and shrink again", "tests/unit -m large"),
-    Part("mutants", "the unit tests notice small faults in safety decisions", "tests/mutants"),
-    Part(
-        "contract",
-        "the simulated node against recordings of the product",
-        f"tests/contract -n {2 * CORES} --dist=load",
-        settings=(RETRY_MARKED,),
-    ),
-    Part(
-        "faults",
-        f"everything that may go wrong, the quickstart, more Molecule; writes {FAULTS}",
-        f"{SCENARIOS} {' '.join(FAULT_TESTS)} {ON_HOSTS} --faults-table={FAULTS}",
     ),
     Part(
         "ecosystem",
-        "each core, ansible-test, Galaxy's importer, the documentation and its examples",
-        f"tests/ecosystem --ignore={SANITY} -v --durations=100 -n 2",
+        "ansible-lint, ansible-test, the oldest and the newest ansible-core, and the installation",
+        f"{LINT} tests/ecosystem -m 'not slow' -v --durations=30 -n {CORES}",
+    ),
+    Part(
+        "hosts",
+        "what needs a kernel or systemd: kills, reboots, nftables and ssh",
+        f"tests/scenarios tests/plays --deselect={RUNBOOK} -m 'not slow' {ON_HOSTS}",
+        settings=(RETRY_MARKED,),
     ),
 )
-FORMER = {"lint": ("tree", "ansible-lint"), "sandbox": ("faults",)}
+PARTS_ON_REQUEST = (
+    Part(
+        "series",
+        "long series of random changes and faults",
+        f"{WITHOUT_HOSTS} tests/plays -m slow {ON_HOSTS}",
+        settings=("AETHER_SEQUENCES=1000",),
+    ),
+    Part("mutants", "the unit tests notice small faults in safety decisions", "tests/mutants"),
+    Part(
+        "release",
+        "all of ansible-test sanity, Galaxy's importer, and the site of the manual",
+        "tests/ecosystem -m slow -v",
+    ),
+)
+PARTS = (*QUICK_PARTS, *LONGER_PARTS, *PARTS_ON_REQUEST)
 
 
 @dataclass(frozen=True)
@@ -223,36 +162,6 @@ def showing_progress(parts: list[Part], every: float = PROGRESS_EVERY) -> Iterat
         thread.join()
 
 
-def version_of_code() -> str | None:
-    """Name the commit, with the changes to it. The tests themselves write the table of faults."""
-    changes = ("diff", "HEAD", "--", ".", f":!{FAULTS}")
-    try:
-        commit, difference = (
-            subprocess.run(["git", *words], cwd=ROOT, capture_output=True, check=True).stdout
-            for words in (("rev-parse", "--short=12", "HEAD"), changes)
-        )
-    except (OSError, subprocess.CalledProcessError):
-        return None
-    sign = f"-{hashlib.sha256(difference).hexdigest()[:8]}" if difference else ""
-    return commit.decode().strip() + sign
-
-
-def keeping_results(parts: list[Part], continues: bool) -> list[Part]:
-    """Let the longer parts keep their results. Unless they continue, they begin without any."""
-    version = None if all(part.always for part in parts) else version_of_code()
-    prepared = []
-    for part in parts:
-        if version and not part.always:
-            kept = REPORTS / f"{part.name}-{version}.kept"
-            if not continues:
-                kept.unlink(missing_ok=True)
-            elif not kept.exists():
-                say(f"{part.name} has no results of {version}, so it runs from its beginning.")
-            part = replace(part, arguments=f"{part.arguments} --kept={shlex.quote(str(kept))}")
-        prepared.append(part)
-    return prepared
-
-
 def run_part(part: Part) -> Finished:
     """A part that runs beside others prints its output only at its end."""
     say(f"=== {part.name}: {part.what}")
@@ -298,18 +207,15 @@ def parse(argv: list[str]) -> argparse.Namespace:
     )
     parser.add_argument("--all", action="store_true", help="also the parts that take longer")
     parser.add_argument(
-        "--continue",
-        dest="continues",
+        "--after-quick",
+        dest="only_longer",
         action="store_true",
-        help="in those parts, skip the files that have passed with this code, and count them",
+        help="with --all: leave out what a plain bin/test has just run",
     )
     parser.add_argument("parts", nargs="*", metavar="PART", help="a part, or a file of tests")
     options = parser.parse_args(argv)
     options.files = [name for name in options.parts if "/" in name]
-    names = [name for name in options.parts if "/" not in name]
-    options.parts = [part for name in names for part in FORMER.get(name, [name])]
-    if options.continues and not version_of_code():
-        parser.error("--continue needs git and a clone, to know that the code is the same")
+    options.parts = [name for name in options.parts if "/" not in name]
     known = [part.name for part in PARTS]
     if unknown := sorted(set(options.parts) - set(known)):
         parser.error(f"there is no part {', '.join(unknown)}; the parts are {', '.join(known)}")
@@ -318,23 +224,12 @@ def parse(argv: list[str]) -> argparse.Namespace:
 
 def chosen_parts(options: argparse.Namespace) -> list[Part]:
     if not options.parts and not options.files:
-        return [part for part in PARTS if part.always or options.all]
+        return list(QUICK_PARTS)
     chosen = [part for part in PARTS if part.name in options.parts]
     if options.files:
         arguments = f"{shlex.join(options.files)} -m 'quick or not quick'"  # also a whole folder
-        if any(name.startswith("tests/faults") for name in options.files):
-            arguments += f" --faults-table-lines={FAULTS}"  # they renew only their own lines
         chosen.append(Part("chosen", " ".join(options.files), arguments))
     return chosen
-
-
-def set_environment(is_all: bool) -> None:
-    os.environ.setdefault("PYTHONUNBUFFERED", "1")
-    os.environ.setdefault(
-        "PYTHONHASHSEED", "0"
-    )  # tests/conftest.py is too late for its own process
-    if is_all:
-        os.environ.setdefault("AETHER_SEQUENCES", "1000")  # for test_sequences_of_rc4.py
 
 
 def main(argv: list[str]) -> int:
@@ -343,9 +238,13 @@ def main(argv: list[str]) -> int:
         return subprocess.run([sys.executable, "tests/real/run.py", *argv[1:]], cwd=ROOT).returncode
     options = parse(argv)
     REPORTS.mkdir(parents=True, exist_ok=True)
-    set_environment(options.all)
+    os.environ.setdefault("PYTHONUNBUFFERED", "1")
+    # tests/conftest.py is too late for its own process.
+    os.environ.setdefault("PYTHONHASHSEED", "0")
     start = time.monotonic()
-    results = run_parts(keeping_results(chosen_parts(options), options.continues))
+    results = {} if options.only_longer else run_parts(chosen_parts(options))
+    if options.all:
+        results |= run_parts(list(LONGER_PARTS))
     total = sum((done.outcome for done in results.values()), Outcome())
     print("", *total.remarks(), sep="\n")
     for name, done in results.items():

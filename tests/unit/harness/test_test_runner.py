@@ -17,17 +17,14 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
-import yaml
 from outcome import read_outcome
 from retries import ACCELERATED
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 
 ROOT = Path(__file__).resolve().parents[3]
 SAMPLE = """
 import pytest
 from hosts_rootfs import NoSandbox
-from messages import Messages
-from sampler import Sampler
 
 racing = pytest.mark.retry("it races")
 
@@ -48,11 +45,6 @@ def judged_afterwards(at_first):
     at_first(AssertionError("lost"))
 
 @pytest.fixture
-def watched_set_up(at_first):
-    Sampler({})
-    at_first(AssertionError("lost"))
-
-@pytest.fixture
 def hosts():
     raise NoSandbox("Sandbox hosts need more.")
 
@@ -65,19 +57,8 @@ def test_timeout(at_first):
     at_first(TimeoutError())
 
 @racing
-def test_two_timeouts():
-    raise TimeoutError()
-
-def test_timeout_without_a_mark(at_first):
-    at_first(TimeoutError())
-
-@racing
 def test_verdict(at_first):
     at_first(AssertionError("lost"))
-
-@racing
-def test_verdict_in_the_set_up(watched_set_up):
-    pass
 
 @racing
 def test_verdict_after_a_timeout(at_first, judged_afterwards):
@@ -86,11 +67,6 @@ def test_verdict_after_a_timeout(at_first, judged_afterwards):
 @racing
 def test_verdict_in_the_teardown(judged_afterwards):
     pass
-
-@racing
-def test_timeout_before_messages_are_judged(at_first):
-    Messages(["127.0.0.1:1"], "/").close()
-    at_first(TimeoutError())
 
 def test_on_hosts(hosts):
     pass
@@ -112,12 +88,12 @@ def outcome_of_sample(folder, *options, **more_settings):
 
 
 @pytest.mark.lengthy
-def test_only_set_ups_and_timeouts_are_retried_and_named(tmp_path):
+def test_only_set_ups_are_retried_and_named(tmp_path):
     outcome = outcome_of_sample(tmp_path, "--tb=line")
-    assert str(outcome) == "2 passed, 7 failed, 3 retried, 1 skipped"
+    assert str(outcome) == "1 passed, 4 failed, 1 retried, 1 skipped"
     assert outcome.remarks() == [
-        "Retried 3: it races",
-        "  test_it::test_set_up, test_it::test_timeout, test_it::test_two_timeouts",
+        "Retried 1: it races",
+        "  test_it::test_set_up",
         "Skipped 1: Sandbox hosts need more.",
         "  test_it",
     ]
@@ -128,65 +104,6 @@ def test_ci_may_not_skip_the_sandbox(tmp_path):
     exported = re.findall(r"^export (\w+)=(\w+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
     outcome = outcome_of_sample(tmp_path, "-k", "on_hosts", **dict(exported))
     assert str(outcome) == "0 passed, 1 failed, 0 retried, 0 skipped"
-
-
-FILES_OF_A_PART = {
-    "conftest.py": """
-from pathlib import Path
-from faults.conftest import ROWS, Rows, pytest_sessionfinish
-
-def pytest_addoption(parser):
-    for name in ("--kept", "--faults-table", "--faults-table-lines"):
-        parser.addoption(name, type=Path)
-
-def pytest_configure(config):
-    config.stash[ROWS] = Rows()
-    config.pluginmanager.register(config.stash[ROWS])
-""",
-    "test_first.py": """
-import pytest
-
-def test_once(request):
-    open("first", "x").close()
-    request.node.user_properties.append(("fault", ("first", "row")))
-
-def test_skipped():
-    pytest.skip("not here")
-""",
-    "test_second.py": """
-import os
-
-def test_each_time():
-    with open("second", "a") as file:
-        file.write("ran ")
-
-def test_until_fixed(request):
-    assert os.path.exists("fixed")
-    request.node.user_properties.append(("fault", ("second", "row")))
-""",
-}
-
-
-@pytest.mark.processes
-@pytest.mark.parametrize("workers", ["0", "2"])
-def test_a_part_continues_with_the_files_that_have_not_passed(tmp_path, workers):
-    for name, text in FILES_OF_A_PART.items():
-        (tmp_path / name).write_text(text)
-    settings = {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTHONPATH": os.pathsep.join(sys.path)}
-    command = [sys.executable, "-m", "pytest", "-pxdist.plugin", "-pkept_results", "-n", workers]
-    command += ["--kept=kept", "--faults-table=table.md", "--junitxml=report.xml"]
-
-    def outcome():
-        code = subprocess.run(command, cwd=tmp_path, env=settings).returncode
-        return str(read_outcome(tmp_path / "report.xml", code))
-
-    assert outcome() == "2 passed, 1 failed, 0 retried, 1 skipped"
-    (tmp_path / "fixed").touch()
-    for _again in range(2):
-        assert outcome() == "3 passed, 0 failed, 0 retried, 1 skipped"
-        assert (tmp_path / "table.md").read_text().endswith("| first | row |\n| second | row |\n")
-        assert (tmp_path / "second").read_text() == "ran ran "
-        (tmp_path / "table.md").unlink()
 
 
 def test_a_run_without_a_report_has_failed(tmp_path):
@@ -210,16 +127,6 @@ def test_progress_is_shown_while_only_a_silent_part_is_left(tmp_path, monkeypatc
     assert max(later - earlier for earlier, later in pairwise(moments)) <= 30
 
 
-def test_every_part_runs_for_each_change_or_weekly():
-    jobs = yaml.safe_load((ROOT / ".github/workflows/test.yml").read_text())["jobs"]
-    weekly = jobs["long-parts"]["strategy"]["matrix"]["part"]
-    parts = runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]
-    (in_ci,) = re.findall(r"^run (.+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
-    longer = [part.name for part in parts if not part.always]
-    longer.remove("mutants")  # a person has to judge its survivors
-    assert in_ci.split() + weekly == longer
-
-
 @pytest.mark.parametrize(
     ("first", "last_line"),
     [
@@ -240,7 +147,7 @@ def test_ci_counts_both_of_its_runs(tmp_path, first, last_line):
 
 @pytest.fixture
 def make_cluster():
-    return lambda: SimCluster(3)
+    return lambda: Cluster()
 
 
 @pytest.mark.processes
@@ -271,8 +178,8 @@ def collected(*words):
 def test_pytest_can_import_all_tests_and_selects_the_quick_ones():
     """Else a part that CI does not run would stay broken unnoticed."""
     longer, quick = collected("-m", "not quick"), collected()
-    assert {test.split("/")[1] for test in quick} <= {"unit", "released", "gates"}
-    assert {test.split("/")[1] for test in longer} >= {"unit", "gates", "plays", "faults"}
+    assert {test.split("/")[1] for test in quick} <= {"unit", "released", "gates", "tree"}
+    assert {test.split("/")[1] for test in longer} >= {"unit", "gates", "plays"}
     this_file = str(Path(__file__).relative_to(ROOT))
     assert f"{this_file}::test_one_in_virtual_time_has_none" in quick - longer
     assert f"{this_file}::test_ci_may_not_skip_the_sandbox" in longer - quick
