@@ -19,8 +19,8 @@ import zipfile
 
 import jar as packing
 import pytest
-from simrc4.free_ports import free_ports
 from simrc4.admission import CLASS, SERVICE
+from simrc4.free_ports import free_ports
 from simrc4.settings import derived_key
 from simrc4.testing import Cluster
 from simrc4.witness import Watcher

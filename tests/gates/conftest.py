@@ -21,6 +21,15 @@ def empty_hosts(tmp_path):
 
 
 @pytest.fixture
+def five_hosts(tmp_path):
+    """n1 to n5, with nothing but Java."""
+    from local_hosts import LocalHosts
+
+    with closing(LocalHosts(tmp_path, size=5)) as local_hosts:
+        yield local_hosts
+
+
+@pytest.fixture
 def hosts(empty_hosts):
     """n1 to n3 as a healthy cluster."""
     empty_hosts.form()

@@ -66,7 +66,8 @@ VARIABLES = {
     "aether_cluster_secret": SECRET,
     "aether_user": "root",
     "aether_user_group": "root",
-    "aether_keeper": False,
+    "aether_keeper": False,  # these hosts run no further service
+    "aether_preflight_wait": 0.2,
     "aether_firewall": False,  # these hosts have the network of this machine
     "aether_allow_overload": True,  # the load is that of this machine
 }

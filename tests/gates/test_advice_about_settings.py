@@ -33,7 +33,7 @@ def heap_of(host):
 
 def test_a_heap_above_the_memory_is_refused_and_the_advised_one_is_applied(hosts):
     hosts.variables["aether_heap"] = HUGE
-    refusal = refusal_of(hosts.run(RESTART, "--limit", "n3", "-e", "aether_graceful=false"))
+    refusal = refusal_of(hosts.run(RESTART, "--limit", "n3"))
     assert f"n3: aether_heap {HUGE} is too much for the memory" in refusal
 
     advised = re.search(r"which is written (\d+m)", refusal)[1]
@@ -132,16 +132,15 @@ def test_roles_do_not_judge_such_a_keeper_on_a_later_host(hosts):
 
 
 def test_a_wrong_checksum_fails_the_preflight_while_members_run(hosts):
-    hosts.variables.update(aether_jar_sha256="0" * 64, aether_preflight_wait=0.2)
+    hosts.variables.update(aether_jar_sha256="0" * 64)
     assert "ERROR n1, n2, n3: The sha256 of" in refusal_of(hosts.run(PREFLIGHT))
 
 
 @pytest.mark.slow
 def test_one_host_is_refused_without_an_option(empty_hosts):
     empty_hosts.host_variables = {"n1": empty_hosts.host_variables["n1"]}
-    empty_hosts.variables.update(aether_allow_small=True, aether_preflight_wait=0.2)
     refusal = refusal_of(empty_hosts.run(SITE))
-    assert "a single Aether node never becomes active" in refusal
+    assert "3, 5, 7 or 9" in refusal
     assert "aether_allow_" not in refusal
 
 

@@ -11,19 +11,11 @@ import re
 from pathlib import Path
 
 import pytest
-from support.clusters.routed import artifact, blueprint
 from support.files.slice_jars import slice_jar
+from support.plays.gate_checks import artifact, blueprint, deploy
 
-pytestmark = pytest.mark.processes
+pytestmark = pytest.mark.slow
 QUICK = ["-e", "aether_min_healthy_time=0.1"]
-
-
-@pytest.fixture(name="hosts")
-def hosts_that_read_their_disks(empty_hosts):
-    empty_hosts.form()
-    for name, node in empty_hosts.cluster.nodes.items():
-        node.settings.local = str(empty_hosts[name].path("/var/lib/aether/repository"))
-    return empty_hosts
 
 
 def build(folder: Path, application: str, name: str, *paths: str) -> str:
@@ -51,21 +43,18 @@ def test_a_taken_route_is_a_warning(hosts):
 def test_verify_fails_until_an_unfinished_deployment_has_run_again(hosts):
     shop = build(hosts.folder, "shop", "cart", "/cart/count")
     assert hosts.run("pragmatica.aether.deploy", "-e", shop, *QUICK).code == 0
-    [key] = [k for k in hosts.cluster.get("n1", "/api/config/overrides") if "former" in k]
+    [key] = [k for k in hosts.cluster.get("n1", "/config/overrides") if "former" in k]
     left = {"text": blueprint("shop", "0.9.0", cart=3), "wanted": artifact("shop")}
-    hosts.cluster.post("n1", "/api/config", {"key": key, "value": json.dumps(left)})
-    hosts.cluster.wait_for_quiet()
+    hosts.post("/config", {"key": key, "value": json.dumps(left)})
     unfinished = hosts.run("pragmatica.aether.verify")
     assert unfinished.code != 0 and "[unfinished_deploy]" in unfinished.output
     assert hosts.run("pragmatica.aether.deploy", "-e", shop, *QUICK).code == 0
     assert hosts.run("pragmatica.aether.verify").code == 0
 
 
-@pytest.mark.slow
 def test_the_offered_list_of_losses_is_accepted_on_the_command_line(hosts):
-    hosts.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=2))
-    hosts.cluster.post("n1", "/api/config", {"key": "my.password", "value": "word"})
-    hosts.cluster.wait_for_quiet()
+    deploy(hosts, cart=3)
+    hosts.post("/config", {"key": "my.password", "value": "word"})
     refusal = hosts.run("pragmatica.aether.save_state")
     (offered,) = set(re.findall(r"aether_state_allow=[\w,]+", refusal.output))
     assert hosts.run("pragmatica.aether.save_state", "-e", offered).code == 0

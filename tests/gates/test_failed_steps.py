@@ -2,20 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whole runs in which a drain, a join or the last check fails. conditions/ has the quick cases."""
+"""Whole runs in which a join or the last check fails. conditions/ has the quick cases."""
 
 from __future__ import annotations
 
-from contextlib import closing
 from functools import partial
 
 import pytest
-from local_hosts import LocalHosts, play
-from support.plays.gate_checks import OTHER_HEAP, assert_stopped, deploy_cart
+from local_hosts import play
+from support.plays.gate_checks import OTHER_HEAP, assert_stopped
 
 pytestmark = pytest.mark.processes
 COMPLETE = "Wait until the cluster is complete"
-DRAIN = "Drain the member"
 
 
 def test_a_change_fails_if_a_member_is_down_at_its_end(hosts):
@@ -25,11 +23,17 @@ def test_a_change_fails_if_a_member_is_down_at_its_end(hosts):
     assert_stopped(run, "n3", COMPLETE, started=["n3"])
 
 
-def test_no_member_stops_after_a_required_drain_has_failed(hosts):
-    hosts.host_variables["n3"].update(OTHER_HEAP)
-    hosts.variables.update(aether_drain="always", aether_make_room=False)
-    hosts.before(DRAIN, "n3", partial(deploy_cart, hosts.cluster, instances=3))
-    assert_stopped(hosts.run([play("aether_roll", hosts="n3")]), "n3", DRAIN)
+def test_a_growth_whose_nodes_get_no_seat_is_undone(five_hosts):
+    hosts = five_hosts
+    hosts.form(["n1", "n2", "n3"])
+    for name in ("n1", "n2", "n3"):
+        hosts.cluster.switch(name, never_swaps=True)
+    hosts.before("Change the member and wait for sync", "n5", hosts.stop_waiting)
+    run = hosts.run("pragmatica.aether.add_node")
+    assert run.code != 0
+    assert not run.locked
+    assert sorted(hosts.cluster.running) == ["n1", "n2", "n3"]
+    assert hosts.cluster.get("n1", "/cluster/config")["coreCount"] == 3
 
 
 def test_no_restart_may_follow_the_last_round(empty_hosts):
@@ -45,15 +49,3 @@ def test_no_restart_may_follow_the_last_round(empty_hosts):
     ]
     run = empty_hosts.run([play(hosts="n1", tasks=tasks)])
     assert [result.message for result in run.of_task("Show")] == ["True", "False"]
-
-
-@pytest.mark.slow
-def test_a_dry_run_of_a_busy_growth_does_not_fall_back(tmp_path):
-    with closing(LocalHosts(tmp_path, size=5)) as hosts:
-        hosts.form(["n1", "n2", "n3"])
-        hosts.variables.update(aether_graceful=True, aether_balancer_delay=1)
-        deploy_cart(hosts.cluster, instances=3)
-        run = hosts.run("pragmatica.aether.add_node", "--check")
-        assert run.code == 0
-        assert "n4 starts first" in run.output
-        assert not run.of_task("Switch to the plan's fallback, in which a member restarts first")

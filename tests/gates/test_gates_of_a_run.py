@@ -9,76 +9,53 @@ from __future__ import annotations
 import json
 import shutil
 import time
-from contextlib import closing
 
 import pytest
-from local_hosts import LocalHosts, play
-from support.clusters.routed import blueprint
+from local_hosts import play
 from support.files.stored_states import STORED
-from support.plays.gate_checks import OTHER_HEAP, active_instances, assert_stopped, deploy_cart
+from support.plays.gate_checks import (
+    OTHER_HEAP,
+    active_instances,
+    assert_stopped,
+    blueprint,
+    files_on,
+    put_jar,
+)
 
 API_KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
-SECRETS = "/etc/aether/secrets.env"
 SLICES = "Check that every slice is active"
 
 
-def confirmation_of_a_removal(**variables):
+def confirmation_of_a_removal():
     """The plan is given, because to make one takes most of the time of a run."""
-    plan = {"anew": False, "save": False, "slice_instances": 2, "steps": [{"most_instances": 0}]}
+    plan = {"anew": False, "save": False, "steps": []}
     planned = {
         "aether_change": "remove",
         "aether_remove": "n3",
         "aether_lock": False,
-        "aether__host_plan": {"confirmation": "n3", "lowers_counts": True},
+        "aether__host_plan": {"confirmation": "n3"},
         "aether__inventory": {"job": {"can_ask": False}},
         "aether__plan": {"plan": plan},
     }
     confirm = {"name": "pragmatica.aether.aether_plan", "tasks_from": "confirm.yml"}
-    return [play(hosts="n1", tasks=[{"import_role": confirm, "vars": {**planned, **variables}}])]
+    return [play(hosts="n1", tasks=[{"import_role": confirm, "vars": planned}])]
 
 
-def test_a_removal_lowers_the_counts_only_once_it_is_confirmed(hosts):
-    deploy_cart(hosts.cluster, instances=3)
-    assert_stopped(hosts.run(confirmation_of_a_removal()), "n1", "Refuse without a confirmation")
-    assert hosts.run(confirmation_of_a_removal(aether_yes=True)).code == 0
-    assert active_instances(hosts.cluster) == 2
+def test_a_removal_needs_its_confirmation(empty_hosts):
+    run = empty_hosts.run(confirmation_of_a_removal())
+    assert_stopped(run, "n1", "Refuse without a confirmation")
 
 
-def test_a_second_plan_keeps_the_room_of_the_first(hosts):
-    deploy_cart(hosts.cluster, instances=3)
-    look = {"name": "pragmatica.aether.aether_install", "tasks_from": "host.yml"}
-    room = {"pragmatica.aether._aether_counts": {"most_instances": 2}, "run_once": True}
-    again = {"name": "pragmatica.aether.aether_plan", "tasks_from": "plan_again.yml"}
-    planned = {"aether_change": "restart", "aether__plan": {}}
-    tasks = [{"import_role": look}, room, {"import_role": again}]
-    run = hosts.run([play(serial=None, tasks=tasks, vars=planned)])
-    assert run.code == 0
-    assert active_instances(hosts.cluster) == 2
-
-
+@pytest.mark.processes
 def test_a_saved_state_is_read_on_the_host_that_has_it(hosts):
-    for name in hosts.names:
-        hosts.cluster.set(name, artifacts="")  # each member has the JAR of any slice
     path = "/var/lib/aether-state/newest"
-    shutil.copytree(STORED / "latest" / "keeper", hosts["n2"].path(path))
+    shutil.copytree(STORED / "0.15.0" / "keeper", hosts["n2"].path(path))
     chosen = {"aether__choice": {"host": "n2", "path": path}}
     restore = {"name": "pragmatica.aether.aether_keeper", "tasks_from": "restore.yml"}
     hosts.variables["aether_overrides"] = {"shop.password": "again"}
     run = hosts.run([play(serial=None, tasks=[{"import_role": restore, "vars": chosen}])])
     assert run.code == 0
-    assert active_instances(hosts.cluster) == 4
-
-
-@pytest.mark.slow
-def test_the_counts_fall_before_the_first_step_of_a_removal(tmp_path):
-    with closing(LocalHosts(tmp_path, size=4)) as hosts:
-        hosts.form()
-        hosts.variables.update(aether_slice_instances=2, aether_yes=True)
-        deploy_cart(hosts.cluster, instances=4)
-        removal = {"aether_change": "remove", "aether_remove": "n4"}
-        run = hosts.run([play("aether_plan", serial=None, vars=removal)])
-        assert (run.code, run.started) == (0, [])
-        assert active_instances(hosts.cluster) == 2
+    assert active_instances(hosts)
 
 
 def test_the_lock_of_another_run_is_respected(hosts):
@@ -100,18 +77,18 @@ def test_a_refused_plan_changes_no_member(hosts):
 def test_no_credentials_are_written_if_those_of_one_host_are_refused(empty_hosts):
     hosts = empty_hosts
     hosts.variables["aether_api_keys"] = [API_KEY]
-    hosts.host_variables["n3"]["aether_tls"] = False
-    hosts.host_variables["n3"]["aether_cluster_secret"] = "a-secret-that-needs-aether-tls-too"
+    hosts.host_variables["n3"]["aether_cluster_secret"] = ""
     run = hosts.run([play("aether_tls", serial=None)])
     assert "No credentials were written on n3" in run.failures[0].message
     assert "another host are refused" in run.failures[-1].message
-    assert not hosts["n1"].read(SECRETS)
+    assert files_on(hosts) == {}
 
 
 def test_a_slice_that_is_not_active_fails_the_run(hosts):
     for name in hosts.names:
-        hosts.cluster.set(name, slice_delay=10_000)
-    hosts.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=2))
+        hosts.cluster.switch(name, slice_delay=10_000)
+    put_jar(hosts, "cart")
+    hosts.post("/blueprints", blueprint("shop", cart=3))
     hosts.before("Look at the members and the slices", "n1", hosts.stop_waiting)
     assert_stopped(hosts.run([play("aether_verify", serial=None)]), "n1", SLICES)
 

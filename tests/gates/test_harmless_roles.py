@@ -32,14 +32,12 @@ def test_a_refused_jar_is_never_ignored(hosts):
 
 @pytest.mark.parametrize("strategy", ["free", "host_pinned"])
 def test_one_host_does_the_preflight_of_a_free_play(hosts, strategy):
-    hosts.variables["aether_preflight_wait"] = 0.2
     run = hosts.run([play("aether_preflight", strategy=strategy, serial=None)])
     assert run.code == 0
     assert [result.host for result in run.of_task(VERDICT)] == ["n1"]
 
 
 def test_the_preflight_of_a_free_play_finds_the_fault_of_a_later_host(hosts):
-    hosts.variables["aether_preflight_wait"] = 0.2
     hosts.host_variables["n3"]["aether_disk_mb"] = 10**9
     hosts.host_variables["n3"]["aether_profile"] = "development"
     role = {"role": "pragmatica.aether.aether_preflight", "when": "inventory_hostname != 'n1'"}

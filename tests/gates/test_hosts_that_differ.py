@@ -14,7 +14,7 @@ from simrc4.free_ports import free_ports
 
 
 def management_ports(hosts):
-    return {name: ports[1] for name, ports in hosts.cluster.ports.items()}
+    return {name: node.settings.management_port for name, node in hosts.cluster.running.items()}
 
 
 def choose_other_ports(hosts):
@@ -24,7 +24,7 @@ def choose_other_ports(hosts):
     return ports
 
 
-@pytest.mark.processes
+@pytest.mark.slow
 def test_another_management_port_is_drift_that_a_rolling_restart_applies(hosts):
     before = management_ports(hosts)
     wanted = choose_other_ports(hosts)
@@ -39,19 +39,19 @@ def test_another_management_port_is_drift_that_a_rolling_restart_applies(hosts):
     assert management_ports(hosts) == wanted
 
 
-@pytest.mark.slow
+@pytest.mark.processes
 def test_a_member_that_fails_on_its_new_port_returns_on_the_previous_one(hosts):
     before = management_ports(hosts)
     wanted = choose_other_ports(hosts)
     start = hosts["n2"].start
 
-    def start_out_of_sync_on_the_new_port():
+    def start_unready_on_the_new_port():
         is_new = f"--management-port={wanted['n2']}" in hosts["n2"].read(UNIT)
-        hosts["n2"].switches = {"out_of_sync_starts": int(is_new)}
+        hosts["n2"].switches = {"never_ready": is_new}
         start()
 
-    hosts["n2"].start = start_out_of_sync_on_the_new_port
-    run = hosts.run("pragmatica.aether.rolling_restart", "-e", "aether_sync_attempts=1")
+    hosts["n2"].start = start_unready_on_the_new_port
+    run = hosts.run("pragmatica.aether.rolling_restart", "-e", "aether_ready_timeout=30")
     assert run.code != 0
     assert "n2 has its previous configuration and JAR again" in run.failures[0].message
     assert management_ports(hosts) == before

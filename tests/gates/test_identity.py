@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 from local_hosts import play
+from support.plays.gate_checks import files_on
 
 ROOT = Path(__file__).resolve().parents[2]
 EXCUSED = {
@@ -22,7 +23,7 @@ EXCUSED = {
     ],
     "they write beside the node, whichever it is": ["monitoring", "aether_monitoring", "rehearse"],
     "they are parts of others, which pass the gate first": [
-        *("change_members", "change_one_by_one", "form_anew", "stop_old_member"),
+        *("change_members", "form_anew", "stop_old_member"),
         *("switchover_plan", "switchover_stage", "aether_hooks", "aether_verify"),
     ],
     "it needs two clusters, and begins with role aether_lock on both": ["switchover"],
@@ -39,7 +40,7 @@ OPTIONS = {
 }
 # Each reaches the gate as one of the others does, so only the part slow runs them.
 ALIKE = {
-    *("add_node", "adopt", "full_restart", "preflight", "recover", "remove_node", "replace_node"),
+    *("add_node", "full_restart", "preflight", "recover", "remove_node", "replace_node"),
     *("rolling_reboot", "rolling_restart", "site", "upgrade", "aether_plan", "aether_roll"),
     *("migrations", "scale_slices", "thresholds", "undeploy", "uninstall", "restore_state"),
     *("aether_keeper", "aether_lock", "aether_preflight", "aether_service"),
@@ -58,15 +59,6 @@ def swap_addresses(hosts):
     variables = hosts.host_variables
     variables["n2"]["aether_node_id"] = "n3"
     variables["n3"]["aether_node_id"] = "n2"
-
-
-def files_on(hosts):
-    paths = (path for name in hosts.names for path in (hosts.folder / name).rglob("*"))
-    return {
-        path: path.read_bytes()
-        for path in paths
-        if path.is_file() and path.relative_to(hosts.folder).parts[1] not in ("run", "proc")
-    }
 
 
 def assert_refused(hosts, playbook, *arguments):

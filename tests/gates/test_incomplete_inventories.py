@@ -2,25 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The playbooks with an inventory that lacks members, and the dry run of a removal."""
+"""The playbooks with an inventory that lacks members, and their dry runs."""
 
 from __future__ import annotations
 
-from contextlib import closing
-
 import pytest
-from support.clusters.routed import blueprint
+from support.plays.gate_checks import deploy
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-def five(tmp_path):
-    from local_hosts import LocalHosts
-
-    with closing(LocalHosts(tmp_path, size=5)) as local_hosts:
-        local_hosts.form()
-        yield local_hosts
+def five(five_hosts):
+    five_hosts.form()
+    return five_hosts
 
 
 def test_status_blames_an_older_inventory(five):
@@ -33,10 +28,7 @@ def test_status_blames_an_older_inventory(five):
 
 
 def test_the_dry_run_of_a_removal_finds_no_fault(five):
-    five.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=5))
-    five.cluster.wait(
-        lambda: str(five.cluster.get("n1", "/api/slices")).count("ACTIVE") >= 5, "cart"
-    )
+    deploy(five, cart=5)
     five.variables["aether_slice_instances"] = "100%"
     run = five.run("pragmatica.aether.remove_node", "-e", "aether_remove=n1,n5", "--check")
     assert run.code == 0
@@ -45,21 +37,14 @@ def test_the_dry_run_of_a_removal_finds_no_fault(five):
         assert false_words not in run.output
 
 
-def test_dead_members_leave_although_the_inventory_lacks_them(hosts):
-    """The leader has the peer list of an interrupted growth."""
-    unit = "/etc/systemd/system/aether.service"
-    for name in ("n4", "n5"):
-        hosts.cluster.add_member(name)
-    more = "".join(f"{name}:127.0.0.1:{hosts.cluster.ports[name][0]}," for name in ("n4", "n5"))
-    hosts["n1"].stop()
-    hosts["n1"].write(unit, hosts["n1"].read(unit).replace("--peers=", f"--peers={more}"))
-    hosts["n1"].start()
-    hosts.cluster.wait_for_quiet()
+def test_dead_members_leave_although_the_inventory_lacks_them(five):
+    five.lose("n4", "n5")
+    del five.host_variables["n4"], five.host_variables["n5"]
     options = "aether_remove=n4,n5 aether_remove_dead=true aether_yes=true"
-    run = hosts.run("pragmatica.aether.remove_node", "-e", options)
+    run = five.run("pragmatica.aether.remove_node", "-e", options)
     assert run.code == 0
-    assert run.started == ["n1"]
-    assert "Changed: removed n4, n5; restarted n1." in run.output
+    assert run.started == []
+    assert "Changed: removed n4, n5." in run.output
 
 
 def test_members_that_were_deleted_too_early_are_removed_as_the_refusal_says(five):
@@ -74,3 +59,12 @@ def test_members_that_were_deleted_too_early_are_removed_as_the_refusal_says(fiv
     run = five.run(*removal)
     assert run.code == 0
     assert "Changed: removed n4, n5" in run.output
+
+
+@pytest.mark.parametrize("playbook", ["site", "verify"])
+def test_a_dry_run_fails_like_the_real_one_beside_a_dead_host(hosts, playbook):
+    hosts["n3"].is_reachable = False
+    for options in (["--check"], []):
+        hosts.lose("n3")
+        run = hosts.run(f"pragmatica.aether.{playbook}", *options)
+        assert run.code != 0 and "n3" in run.failures[0].message

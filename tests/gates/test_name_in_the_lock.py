@@ -19,7 +19,11 @@ import pytest
             "aether_yes=false",
             "Find out what the change means for the host",
         ),  # imports full_restart
-        ("scale_slices", "aether_slice_instances=2", "Finish or undo an interrupted drain"),
+        (
+            "scale_slices",
+            "aether_artifact=org.example:cart:1.0.0 aether_instances=3",
+            "Scale the slice or apply the blueprint",
+        ),
     ],
 )
 def test_the_lock_names_the_playbook(hosts, playbook, options, task):

@@ -100,5 +100,4 @@ def test_a_module_names_an_unusable_variable_of_the_hosts(hosts):
     run = hosts.run([play(hosts="n1", tasks=tasks)])
     assert [result.message.partition(" of n1 ")[0] for result in run.results] == list(wrong)
     assert "unexpected" not in run.output
-    lifecycle = hosts.cluster.get("n1", "/api/nodes/lifecycle")
-    assert {entry["state"] for entry in lifecycle} == {"ON_DUTY"}
+    assert hosts.cluster.writes == []

@@ -56,7 +56,7 @@ def test_the_settings_of_other_playbooks_do_not_matter(hosts, playbook):
 
 def test_the_preflight_warns_of_a_key_in_the_environment(hosts, monkeypatch):
     monkeypatch.setenv("AETHER_API_KEY", "key-of-the-job-4711")
-    hosts.variables.update(aether_api_key="key-of-the-inventory-4712", aether_preflight_wait=0.2)
+    hosts.variables.update(aether_api_key="key-of-the-inventory-4712")
     run = hosts.run("pragmatica.aether.preflight")
     (findings,) = run.of_task("Show the findings")
     assert findings.message.count("WARNING: The environment variable AETHER_API_KEY differs") == 1

@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 
 import pytest
-from support.clusters.routed import blueprint, without_jars
 from support.files.node_jars import node_jar
+from support.plays.gate_checks import deploy
 
 UPGRADE = "pragmatica.aether.upgrade"
 
@@ -21,18 +21,16 @@ def builds_of(hosts):
 
 @pytest.mark.slow
 def test_a_rollback_succeeds_while_the_application_fails(hosts):
-    cluster = hosts.cluster
     (previous,) = builds_of(hosts)
     for name in cluster.ids:
-        hosts[name].switches = {"toml": without_jars, "routed": "cart", "app_errors": "cart"}
-    new_jar = node_jar(hosts.folder / "new/aether-node.jar", pom="1.0.0-alpha", compression=0)
-    hosts.variables.update(aether_jar=new_jar, aether_trial_seconds=1)
+        hosts[name].switches = {"app_errors": "cart"}
+    new_jar = node_jar(hosts.folder / "new/aether-node.jar", "1.0.0-rc4", compression=0)
+    hosts.variables.update(aether_jar=new_jar, aether_yes=True)
     upgrade = hosts.run(UPGRADE)
     assert upgrade.code == 0
     assert previous not in builds_of(hosts)
 
-    # It fails on a member with the previous build, too, as when that calls slices on the others.
-    cluster.post("n1", "/api/blueprint", blueprint("shop", cart=2))
+    deploy(hosts, cart=3)
     hosts.variables["aether_check_path"] = "/cart"
     rollback = hosts.run(UPGRADE, "-e", f"aether_release={previous}")
     assert rollback.code == 0

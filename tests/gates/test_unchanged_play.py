@@ -10,7 +10,7 @@ import pytest
 from local_hosts import play
 
 ROLES = ("aether_install", "aether_tls", "aether_roll")
-OF_README = {"aether_graceful": True, "aether_slice_instances": "80%"}
+OF_README = {"aether_slice_instances": "80%"}
 MOST_TASKS = 133
 GATHERING = 3  # tasks that these hosts leave out
 FIRST_TASK = "Check the variables of the role"

@@ -62,7 +62,6 @@ def test_a_dry_run_on_empty_hosts_is_short_and_raises_no_alarm(empty_hosts):
     assert run.code == 0
     assert run.output.count("after: /etc/systemd/system/aether.service") == 3
     assert run.output.count("New or changed files in /opt/aether-keeper") == 3
-    assert run.output.count("New or changed program: /opt/aether/booting.py") == 3
     assert "after: /opt/" not in run.output
     assert "n1 would be started" in run.output
     assert "NO MAJORITY" not in run.output

@@ -7,11 +7,10 @@
 from __future__ import annotations
 
 import hashlib
-from contextlib import closing
 from pathlib import Path
 
 import pytest
-from local_hosts import LocalHosts, play
+from local_hosts import play
 from simrc4.free_ports import free_ports
 
 WARNING = "continues without the inventory's JAR"
@@ -28,12 +27,6 @@ def words_of(run):
     return " ".join(run.output.split())
 
 
-@pytest.fixture
-def five(tmp_path):
-    with closing(LocalHosts(tmp_path, size=5)) as local_hosts:
-        yield local_hosts
-
-
 @pytest.mark.processes
 def test_a_restart_does_not_need_it(hosts):
     lose_jar(hosts)
@@ -44,23 +37,22 @@ def test_a_restart_does_not_need_it(hosts):
 
 
 @pytest.mark.processes
-def test_a_removal_does_not_need_it(five):
-    five.form()
-    lose_jar(five)
-    run = five.run("pragmatica.aether.remove_node", "-e", "aether_remove=n5,n4", "--check")
+def test_a_removal_does_not_need_it(five_hosts):
+    five_hosts.form()
+    lose_jar(five_hosts)
+    run = five_hosts.run("pragmatica.aether.remove_node", "-e", "aether_remove=n5,n4", "--check")
     assert run.code == 0
     assert " would be removed" in run.output
 
 
 @pytest.mark.processes
-def test_new_nodes_get_the_build_of_the_members(five):
-    five.form(["n1", "n2", "n3"])
-    content = lose_jar(five)
-    five.variables["aether_preflight_wait"] = 0.2
-    run = five.run("pragmatica.aether.add_node")
+def test_new_nodes_get_the_build_of_the_members(five_hosts):
+    five_hosts.form(["n1", "n2", "n3"])
+    content = lose_jar(five_hosts)
+    run = five_hosts.run("pragmatica.aether.add_node")
     assert run.code == 0
     for name in ("n4", "n5"):
-        installed = five[name].path("/opt/aether/current/aether-node.jar")
+        installed = five_hosts[name].path("/opt/aether/current/aether-node.jar")
         assert installed.read_bytes() == content
 
 

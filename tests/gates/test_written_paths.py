@@ -22,7 +22,7 @@ INSIDE = "{{ playbook_dir }}/written"
         pytest.param("full_restart", "aether_state_dir", marks=pytest.mark.slow),
         pytest.param("site", "aether_report_dir", marks=pytest.mark.slow),
         pytest.param("capacity", "aether_capacity_file", marks=pytest.mark.slow),
-        pytest.param("authority", "aether_tls_own_ca", marks=pytest.mark.slow),
+        pytest.param("authority", "aether_access_dir", marks=pytest.mark.slow),
         pytest.param("support_bundle", "aether_bundle_dir", marks=pytest.mark.slow),
     ],
 )

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import re
+from typing import NamedTuple
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     predictions,
@@ -14,18 +15,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import gathered
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 
-# All other overrides are true or false. closed_route would be a second way to lift that refusal.
+# All other overrides are true or false.
 VALUES = {
-    "aether_adopt_accept": ["aether_heap"],
     "aether_confirm_dead": "n3",
-    "aether_deploy_allow": [code for code in predictions.PREDICTIONS if code != "closed_route"],
-    "aether_drain_allow": ["only_instance"],
-    "aether_preflight_accept": ["size"],
+    "aether_deploy_allow": list(predictions.PREDICTIONS),
+    "aether_preflight_accept": ["heap"],
     "aether_state_allow": list(gathered.ALLOWABLE),
 }
 # Switches that are off by default, and choose a way instead of lifting a refusal.
 NO_OVERRIDES = {
-    *("aether_graceful", "aether_keep_lists", "aether_keep_source", "aether_recover"),
+    *("aether_graceful", "aether_keep_source", "aether_recover"),
     *("aether_rollback", "aether_rollback_on_failure", "aether_stop_before_switch"),
     *("aether_tls", "aether_upgrade_packages", "aether_use_proxy"),
 }
@@ -47,16 +46,13 @@ def _declared_overrides():
 OVERRIDES = {name: VALUES.get(name, True) for name in _declared_overrides()}
 
 
+class Trials(NamedTuple):
+    alone: dict
+    with_others: dict
+    with_own: dict
+
+
 def trials(variable, given):
     """Return the given variables alone, with all other overrides, and with this one."""
     others = {name: OVERRIDES[name] for name in OVERRIDES.keys() - {variable} - NEVER_OTHERS}
-    return given, {**others, **given}, {**given, variable: OVERRIDES[variable]}
-
-
-def check_on_sandbox_hosts(lab, variable, playbook, code, *arguments, **given):
-    """Only this variable lifts the refusal. These are dry runs, so the cluster stays as it is."""
-    alone, with_others, with_own = trials(variable, given)
-    for variables in (alone, with_others):
-        refused = lab.play(playbook, None, "--check", *arguments, given=variables, ok=False)
-        assert f"[{code}]" in refused.text, refused.tail()
-    lab.play(playbook, None, "--check", *arguments, given=with_own)
+    return Trials(given, {**others, **given}, {**given, variable: OVERRIDES[variable]})
