@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Simulated members of 1.0.0-rc4, to which tests deploy applications."""
+"""Simulated members, to which tests deploy applications."""
 
 from __future__ import annotations
 
@@ -13,8 +13,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import MAIN_CLASS
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simrc4 import world
+from simrc4.answers import problem
 from simrc4.testing import Cluster
 
+from support.clusters.run_rules import Writes
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import LocalDisks, run
 
@@ -23,10 +25,32 @@ CART = "org.example:cart:1.0.0"
 MANIFEST = "Main-Class: %s\nImplementation-Version: 1.0.0-rc4\n" % MAIN_CLASS
 OPEN = 'security_mode = "none"\n'
 QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 10.0}
+UNCHECKED = {"check_path": None, "min_healthy_time": 0.0}
+DATABASE = OPEN + '[database]\nname = "shop"\n'
+
+
+def artifact(name, version="1.0.0"):
+    return f"org.example:{name}:{version}"
+
+
+def blueprint_text(application="shop", version="1.0.0", **counts):
+    """Return a blueprint with so many instances of each slice. ``version``: of the slices."""
+    lines = [f'id = "{artifact(application)}"']
+    for name, count in counts.items():
+        lines += ["[[slices]]", f'artifact = "{artifact(name, version)}"', f"instances = {count}"]
+    return "\n".join(lines) + "\n"
+
+
+def codes(error):
+    return [refusal["code"] for refusal in error.data["refusals"]]
 
 
 class Members(Cluster):
-    """Three nodes, each of which reads its JARs in a folder of its own."""
+    """Three nodes, each of which reads its JARs in a folder of its own.
+
+    ``writes``: each one that came over HTTP. ``write_faults``: by host, how it answers these:
+    ``error``, ``error_after`` it has made the write, ``hang`` or ``hang_after``.
+    """
 
     ids = ("n1", "n2", "n3")
 
@@ -35,6 +59,21 @@ class Members(Cluster):
         self.folder, self.toml, self.formed = folder, toml, 0
         self.hosts = LocalDisks(folder, self.ids)
         self.environ = {}
+        self.writes = []
+        self.write_faults = {}
+
+    async def _handle(self, host, application, request):
+        if application or request.method == "GET" or request.path.endswith("/validate"):
+            return await super()._handle(host, application, request)
+        self.writes.append(f"{request.method} {request.path}")
+        fault = self.write_faults.get(host)
+        if fault is None:
+            return await super()._handle(host, application, request)
+        if fault.endswith("_after"):
+            await super()._handle(host, application, request)
+        if fault.startswith("hang"):
+            raise TimeoutError
+        return problem(500, "Promise timed out after 10000ms", request.path)
 
     def start(self, host, command, environ, **switches):
         own = "-Dmaven.repo.local=" + self.hosts.folders[host].path
@@ -51,14 +90,42 @@ class Members(Cluster):
         return self
 
     def task(self, operation, **given):
-        """With nothing but the cluster's secret."""
+        """Run with nothing but the cluster's secret. A dry run must write nothing."""
         given = {"cluster_secret": world.SECRET, "read_timeout": 3.0, **given}
-        return run(operation, self, self.hosts, folder=str(self.folder), **given)
+        writes = Writes(self)
+        try:
+            return run(operation, self, self.hosts, folder=str(self.folder), **given)
+        finally:
+            if given.get("check_mode"):
+                writes.assert_none()
 
-    def refusal(self, operation, **given):
+    def refusal(self, operation, may_write=False, **given):
+        """Return the error of a task. A refused one must have written nothing."""
+        writes = Writes(self)
         with pytest.raises(AetherError) as error:
             self.task(operation, **given)
+        if error.value.kind in ("refused", "bad_input") and not may_write:
+            writes.assert_none()
         return error.value
+
+    def apply(self, text):
+        """Send a blueprint as another tool does, and wait until its slices run."""
+        answer = self.request("n1", "POST", "/api/v1/blueprints", text)
+        assert answer.status == 200, answer.body
+        self.settle()
+
+    def scale(self, name, count):
+        """Set a count as the autoscaler does, and wait for the instances."""
+        self.request("n1", "POST", "/api/v1/scale", {"artifact": name, "instances": count})
+        self.settle()
+
+    def settle(self):
+        self.until(lambda: self.active() == self.wanted())
+
+    def wanted(self):
+        """Artifact -> its count."""
+        targets = self.running["n1"].state.targets
+        return {name: target["instances"] for name, target in targets.items()}
 
     def build(self, version, more="", *migrations):
         """The options of aether_deploy for this version."""

@@ -47,15 +47,16 @@ def topic_lines(publishes=(), subscribes=()):
     """Return the lines of a manifest, for ``more``. Both arguments list sections."""
     lines = [
         f"publish.topics.count={len(publishes)}",
-        f"topic.subscriptions.count={len(subscribes)}",
+        f"reactive.count={len(subscribes)}",
     ]
     for number, section in enumerate(publishes):
         lines.append(f"publish.topic.{number}.config={section}")
         lines.append(f"publish.topic.{number}.messageType=org.example.Message")
     for number, section in enumerate(subscribes):
-        lines.append(f"topic.subscription.{number}.config={section}")
-        lines.append(f"topic.subscription.{number}.method=on{number}")
-        lines.append(f"topic.subscription.{number}.messageType=org.example.Message")
+        lines.append(f"reactive.{number}.category=subscription")
+        lines.append(f"reactive.{number}.config={section}")
+        lines.append(f"reactive.{number}.method=on{number}")
+        lines.append(f"reactive.{number}.messageType=org.example.Message")
     return lines
 
 

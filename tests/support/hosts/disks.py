@@ -10,9 +10,9 @@ import getpass
 from types import SimpleNamespace
 from unittest.mock import patch
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import disk
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk, OwnDisks
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 
 from support.clusters.fakes import parameters
 

@@ -2,14 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Series of tasks on both simulated generations, and the writes that each task sends."""
+"""Series of tasks on simulated members, and the writes that each task sends."""
 
 from __future__ import annotations
 
-import contextlib
 import json
 import re
-from functools import partial
 from unittest.mock import patch
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
@@ -19,13 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
-from simnode.testing import SimCluster
 
-from support.clusters import routed
-from support.clusters.rc4_members import OPEN, FiveMembers
+from support.clusters.rc4_members import artifact
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts import disks
-from support.plays.readme_plays import ReadmePlays, readme_plays
 
 QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 30.0}
 SHOP = "org.example:shop"
@@ -45,7 +40,6 @@ class History:
         lines = self.writes[title] = []
         write = Client.write
         send = disks.LocalDisks.send
-        stop = SimCluster.stop
 
         def recording_write(client, endpoint, method, path, body, *more, **named):
             lines.append(f"{method} {path} {_in_one_line(body)}".strip())
@@ -55,13 +49,8 @@ class History:
             lines.append(f"COPY {' '.join(sorted(files))}")
             return send(hosts, nodes, request, files, **named)
 
-        def recording_stop(cluster, node):
-            lines.append(f"STOP {node}")
-            return stop(cluster, node)
-
         copies = patch.object(disks.LocalDisks, "send", recording_send)
-        stops = patch.object(SimCluster, "stop", recording_stop)
-        with patch.object(Client, "write", recording_write), copies, stops:
+        with patch.object(Client, "write", recording_write), copies:
             code, result = self._end_of(operation, options)
         assert code == fails, result["msg"]
         return result
@@ -75,9 +64,9 @@ class History:
     def deploy(self, title, version, *migrations, names=("cart",), **options):
         text = f'id = "{SHOP}:{version}"\n'
         for name in names:
-            artifact = routed.artifact(name, version)
-            slice_jar(self.folder / f"{name}.jar", artifact, (), [("GET", f"/{name}", "public")])
-            text += f'[[slices]]\nartifact = "{artifact}"\ninstances = 3\n'
+            coordinates = artifact(name, version)
+            slice_jar(self.folder / f"{name}.jar", coordinates, (), [("GET", f"/{name}", "public")])
+            text += f'[[slices]]\nartifact = "{coordinates}"\ninstances = 3\n'
         source = self.folder / "shop.toml"
         source.write_text(text)
         if migrations:
@@ -88,7 +77,7 @@ class History:
         return self.task(title, blueprint, stable_for=0.0, **options)
 
     def scale(self, title, name, version, count):
-        return self.change(title, artifact=routed.artifact(name, version), instances=count)
+        return self.change(title, artifact=artifact(name, version), instances=count)
 
     def save(self, **options):
         self.run_task(state, state="saved", path=str(self.folder / "saved"), **options)
@@ -105,39 +94,6 @@ def _in_one_line(body):
     text = re.sub(r'"(at|began|since)": ("[^"]*"|\d+)', r"\1", text)
     text = re.sub(r'(failed): [^"]*', r"\1", text)
     return " ".join(re.sub(r'\\+n|[\\"]|org\.example:', " ", text).split())
-
-
-@contextlib.contextmanager
-def april(folder, size=3):
-    with SimCluster(size, time_factor=0.05, **BAD_VERSIONS) as cluster:
-        hosts = disks.LocalDisks(folder, cluster.ids)
-        disks.start(cluster, hosts)
-        yield partial(_run, cluster, hosts, folder)
-
-
-@contextlib.contextmanager
-def rc4(folder):
-    toml = f'{OPEN}[database]\nname = "shop"\n'
-    with FiveMembers(folder, toml, **BAD_VERSIONS).start_all() as cluster:
-        yield cluster.task
-
-
-@contextlib.contextmanager
-def april_with_topics(folder):
-    topics = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
-    with routed.routed_cluster(5, {"cart": 3, "mail": 4}, time_factor=0.1, **topics) as cluster:
-        yield partial(_run, cluster, None, folder)
-
-
-@contextlib.contextmanager
-def as_in_readme(folder, size=3):
-    """Its operations are methods of ReadmePlays."""
-    with readme_plays(folder, size) as plays:
-        yield lambda play, **options: {"msg": play(plays, **options)}
-
-
-def _run(cluster, hosts, folder, operation, **options):
-    return disks.run(operation, cluster, hosts, folder=str(folder), read_timeout=3.0, **options)
 
 
 def versions(history):
@@ -167,52 +123,4 @@ def fewer_slices(history):
     history.restore("restore of the previous version", overwrite=True)
 
 
-def subscribers(history):
-    history.save(allow=["blueprint", "artifact"])
-    history.scale("scale a subscriber up", "mail", "1.0.0", 5)
-    history.restore("restore of its lower count", overwrite=True)
-    history.scale("scale it down", "mail", "1.0.0", 3)
-
-
-def second_application(history):
-    history.change("second application", content=routed.blueprint("blog", posts=5))
-    text = routed.blueprint("blog", "2.0.0", posts=5)
-    history.change("its new version", content=text, allow_swap=True)
-
-
-def version_on_every_member(history):
-    text = routed.blueprint("blog", posts=5).replace("minAvailable = 1", "minAvailable = 5")
-    history.change("second application", content=text)
-    text = routed.blueprint("blog", "2.0.0", posts=5)
-    history.change("new version that cannot be scaled down first", content=text, allow_swap=True)
-
-
-def held_drain(history):
-    history.task("drain with room", ReadmePlays.drain, name="n2", make_room=True)
-    history.task("the same again", ReadmePlays.drain, name="n2", make_room=True)
-    history.task("back on duty", ReadmePlays.drain, name="n2", state="active")
-
-
-def graceful_restart(history):
-    history.task("rolling restart of three", ReadmePlays.change, change="restart")
-
-
-def removal(history):
-    history.task("from five to three", ReadmePlays.change, change="remove", remove=["n5", "n4"])
-
-
-# Name -> (cluster, tasks)
-SERIES = {
-    "april-versions": (april, versions),
-    "april-counts": (partial(april, size=5), counts),
-    "april-fewer-slices": (april, fewer_slices),
-    "april-subscribers": (april_with_topics, subscribers),
-    "april-second-application": (april_with_topics, second_application),
-    "april-every-member": (april_with_topics, version_on_every_member),
-    "april-drain": (as_in_readme, held_drain),
-    "april-restart": (as_in_readme, graceful_restart),
-    "april-removal": (partial(as_in_readme, size=5), removal),
-    "rc4-versions": (rc4, versions),
-    "rc4-counts": (rc4, counts),
-    "rc4-fewer-slices": (rc4, fewer_slices),
-}
+SERIES = {"versions": versions, "counts": counts, "fewer-slices": fewer_slices}

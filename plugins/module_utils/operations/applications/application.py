@@ -25,12 +25,12 @@ from ..via_leader import ask, key_refusals, nobody_answers, refused, write_throu
 from .migrate import UNKNOWN, wait_for, why_failed
 from .released import Record, read_documents
 
-ARGUMENT_SPEC = options(retry=str, timeout=600.0)
+ARGUMENT_SPEC = options(retry=str, baseline=str, version=int, allow=[], timeout=600.0)
 VARIABLES = {"retry": "aether_migration_retry"}
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``refused``, ``not_migrated``, ``write_failed``, ``no_member_answers``."""
+    """Raises AetherError: ``refused``, ``not_migrated``, ``write_failed`` and others."""
     look = session.look()
     applications: list[Data] = []
     databases: list[Data] = []

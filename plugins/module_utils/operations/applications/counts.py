@@ -31,7 +31,7 @@ from .slices import scale_slice
 
 ARGUMENT_SPEC = {
     **RULE_SPEC,
-    **options(leaving=[], command="ansible-playbook", has_shrunk=False),
+    **options(leaving=[], most_instances=0, command="ansible-playbook", has_shrunk=False),
     "counts": {"type": "dict", "default": {}},
 }
 # As at the end of any change of members, an instance that the product withholds is only reported.
@@ -171,7 +171,7 @@ class _Scaling:
                 self._wait_for(artifact, max(deadline - time.monotonic(), NEXT_SLICE_AFTER))
 
     def hold(self, counts: Mapping[str, int]) -> None:
-        """Keep the autoscaler from the counts. Not after a failure, which could cost a new blueprint."""
+        """Keep the autoscaler from the counts, unless a failure could cost a new blueprint."""
         if counts and not self._failures:
             remarks, self.warnings = hold_counts(self._session, counts)
             self.remarks += remarks

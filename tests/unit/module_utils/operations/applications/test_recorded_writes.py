@@ -14,7 +14,8 @@ import os
 from pathlib import Path
 
 import pytest
-from support.plays.slice_histories import SERIES, History
+from support.clusters.rc4_members import DATABASE, FiveMembers
+from support.plays.slice_histories import BAD_VERSIONS, SERIES, History
 
 pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
 
@@ -23,10 +24,9 @@ RECORDED = Path(__file__).with_name("writes")
 
 @pytest.mark.parametrize("name", SERIES)
 def test_the_writes_are_the_recorded_ones(name, tmp_path):
-    cluster, tasks = SERIES[name]
-    with cluster(tmp_path) as run_task:
-        history = History(run_task, tmp_path)
-        tasks(history)
+    with FiveMembers(tmp_path, DATABASE, **BAD_VERSIONS).start_all() as cluster:
+        history = History(cluster.task, tmp_path)
+        SERIES[name](history)
     lines = [line for title, sent in history.writes.items() for line in (f"# {title}", *sent)]
     file = RECORDED / f"{name}.txt"
     if os.environ.get("AETHER_RECORD_WRITES"):
