@@ -141,3 +141,6 @@ def hanging_tasks(wanted: Iterable[Manifest], active: Iterable[Manifest]) -> Ite
                 " has its section, the slice hangs at its start, and the cluster can lose its"
                 " majority. Build the slice without scheduled tasks.",
             )
+
+
+Needs = object
