@@ -6,10 +6,13 @@
 
 from __future__ import annotations
 
+import asyncio
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import MAIN_CLASS
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simrc4 import world
@@ -71,8 +74,8 @@ class Members(Cluster):
             return await super()._handle(host, application, request)
         if fault.endswith("_after"):
             await super()._handle(host, application, request)
-        if fault.startswith("hang"):
-            raise TimeoutError
+        while fault.startswith("hang") and host in self.running:
+            await asyncio.sleep(0.5)
         return problem(500, "Promise timed out after 10000ms", request.path)
 
     def start(self, host, command, environ, **switches):
@@ -107,6 +110,26 @@ class Members(Cluster):
         if error.value.kind in ("refused", "bad_input") and not may_write:
             writes.assert_none()
         return error.value
+
+    def provide(self, *artifacts, **manifest):
+        """Put a JAR of each slice on every host. ``manifest``: options of slice_jar."""
+        for name in artifacts:
+            for disk in self.hosts.folders.values():
+                slice_jar(Path(disk.path, path_of(name)), name, **manifest)
+
+    def hosts_with(self, name):
+        """List the hosts that have the JAR of an artifact."""
+        disks = self.hosts.folders
+        return [host for host in disks if Path(disks[host].path, path_of(name)).is_file()]
+
+    def in_session(self, function):
+        """Return ``function(session)``, for a session that has looked at the members."""
+
+        def operation(_params, session):
+            session.look()
+            return function(session)
+
+        return self.task(SimpleNamespace(ARGUMENT_SPEC={}, run=operation))
 
     def apply(self, text):
         """Send a blueprint as another tool does, and wait until its slices run."""

@@ -19,7 +19,7 @@ CART = "org.example:cart:1.0.0"
 def states(monkeypatch):
     """What two members show of an instance on n1, and some seconds later; and the notes."""
 
-    def look_twice(state, loaded, after=entries.OLD_AFTER, between=None, started=(), gone=()):
+    def look_twice(state, loaded, after=entries.OLD_AFTER, between=None, gone=()):
         """``loaded``: does n1 run it? ``between``: another state that was seen meanwhile."""
         known = entries.Entries()
 
@@ -35,7 +35,6 @@ def states(monkeypatch):
         first = look(100.0, state)
         if between:
             look(100.0, between)
-        known.started = started
         return first, look(100.0 + after, state), known.notes.get(CART, [])
 
     return look_twice
@@ -57,28 +56,14 @@ def test_the_node_is_believed_after_a_while(states, state, loaded, believed):
 @pytest.mark.parametrize("state", ["LOAD", "LOADING", "ACTIVATE", "ACTIVATING", "ROUTING"])
 def test_age_alone_makes_no_instance_active(states, state):
     assert states(state, loaded=True, after=600.0) == ([state], [state], [])
-    assert states(state, loaded=True, started={(CART, "n1")})[1] == ["ACTIVE"]
-
-
-def test_a_start_proves_nothing_of_the_next_one(monkeypatch):
-    monkeypatch.setattr(entries, "PROVEN_AFTER", 0.0)
-    known = entries.Entries()
-    known.started = {(CART, "n1")}
-    entry = Instance(CART, "n1", "ACTIVATING")
-    starting = View("a", "n1", "n1", instances=(entry,), loaded=frozenset([CART]))
-    assert known.corrected([starting])[0].instances[0].state == "ACTIVE"
-    known.corrected([View("a", "n1", "n1")])
-    assert known.corrected([starting]) == [starting]
 
 
 def test_an_entry_that_flickers_keeps_its_age(states):
-    told = states("ACTIVATING", True, after=1.0, between="LOADING", started={(CART, "n1")})
-    assert told[1] == ["ACTIVE"]
+    assert states("ACTIVE", loaded=False, after=1.0, between="LOADING")[1] == []
 
 
 def test_what_is_proven_counts_at_the_second_look(states):
     assert states("ACTIVE", loaded=False, after=1.0)[:2] == (["ACTIVE"], [])
-    assert states("ACTIVATING", True, after=1.0, started={(CART, "n1")})[1] == ["ACTIVE"]
 
 
 def test_an_unwanted_slice_is_gone_when_its_node_has_unloaded_it(states):

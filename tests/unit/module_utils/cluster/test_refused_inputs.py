@@ -8,8 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
-    Floor,
-    read_for,
+    read_user_blueprint,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
     read_rule,
@@ -23,7 +22,7 @@ HUGE = "0x" + "f" * 5000
 
 
 def findings(text):
-    return read_for(text, lambda: Floor(3, 2))[1]
+    return read_user_blueprint(text)[1]
 
 
 @pytest.mark.parametrize(
@@ -34,10 +33,9 @@ def findings(text):
         f'"slices"=[{{{CART}}}]\n[deployment]\nstrategy = "rolling"',
     ],
 )
-def test_inline_slices_are_refused_where_aether_does_not_read_them(slices):
+def test_inline_slices_are_refused(slices):
     (finding,) = findings(ID + slices)
     assert "[[slices]]" in finding
-    assert read_for(ID + slices, Floor)[1] == []
 
 
 def test_a_key_named_slices_in_another_section_is_no_inline_slice():

@@ -49,9 +49,9 @@ def codes(plan):
 
 
 def test_a_blueprint_is_read_with_the_products_defaults():
-    blueprint, findings, remarks = blueprints.from_toml('id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 5\n' % (CART, SHOP))
+    blueprint, findings, remarks = blueprints.read_user_blueprint('id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 5\n' % (CART, SHOP))
     assert not findings and not remarks
-    assert blueprint.slices == (blueprints.Slice(CART, 1, 1), blueprints.Slice(SHOP, 5, 3)) and "instances = 5" in blueprint.text
+    assert blueprint.slices == (blueprints.Slice(CART, 3, 2), blueprints.Slice(SHOP, 5, 3)) and "instances = 5" in blueprint.text
 
 
 def test_everything_that_is_wrong_is_said_at_once():
@@ -133,7 +133,7 @@ def test_what_scaling_is_refused_for():
 
 
 def test_a_node_off_duty_is_no_room_and_is_named():
-    views = [member(n, THREE, lifecycle={"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}, targets={CART: 2}, minimums={CART: 1}, instances=(Instance(CART, "n1", "ACTIVE"), Instance(CART, "n2", "ACTIVE"))) for n in THREE]
+    views = [member(n, THREE, lifecycle={"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DRAINING"}, targets={CART: 2}, minimums={CART: 1}, instances=(Instance(CART, "n1", "ACTIVE"), Instance(CART, "n2", "ACTIVE"))) for n in THREE]
     look = cluster(*views)
     plan = slice_plan.plan_scale(seen(look), CART, 3, away=slice_plan.members_away(look))
     assert codes(plan) == ["unplaceable"]
@@ -261,13 +261,6 @@ def test_the_table_names_a_wanted_slice_without_instances_and_a_node_off_duty():
     assert table[2].split() == ["pay:1.0.0", "0", "!", "2", "-", "-", "-", "-"] and table[3].split() == ["instances", "1", "1", "0", "off", "duty"]
 
 
-def test_a_runbook_cluster_without_counts_is_marked_for_balance_only():
-    placed = tuple(Instance(a, "n1", "ACTIVE") for a in (CART, SHOP)) + (Instance(PAY, "n2", "ACTIVE"),)
-    views = [member(n, THREE, has_lifecycle=False, has_leader=False, has_lists=False, leader=None, lifecycle={}, instances=placed, targets={}, minimums={}) for n in THREE]
-    observation = cluster(*views)
-    table = slice_table.slice_table(observation)
-    assert table[1].split() == ["cart:1.0.0", "1", "-", "-", "x", "-", "-"] and slice_table.imbalance(observation) == ({"n1": 2, "n2": 1, "n3": 0}, ["n1"])
-    assert table[4].split() == ["instances", "3", "2", "!", "1", "0"]
 
 
 def test_the_table_marks_what_is_not_as_wanted_and_out_of_balance():
@@ -283,10 +276,6 @@ def test_the_table_marks_what_is_not_as_wanted_and_out_of_balance():
     assert not [line for line in slice_table.slice_table(deployed(cart=(2, 1))) if "!" in line]
 
 
-def test_security_overrides_are_named_because_the_product_forgets_them():
-    text = 'id = "org.example:all:1.0.0"\n[[slices]]\nartifact = "org.example:cart:1.0.0"\n'
-    remarks = blueprints.from_toml(text + '[security.overrides]\n"GET /x" = "public"\n')[2]
-    assert any("until it restarts" in remark for remark in remarks)
 
 
 def test_a_table_without_room_for_the_members_names_them_below_each_slice(monkeypatch):

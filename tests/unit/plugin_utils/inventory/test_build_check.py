@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What depends only on a build is refused before the lock, for the inventory's Aether version."""
+"""What depends only on a build is refused before the lock."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.controller_files import (
     wrong_files,
 )
-from support.files.node_jars import node_jar
 from support.files.slice_jars import slice_jar
 from support.plays.command_inventories import inventory_of
 
@@ -22,11 +21,10 @@ INLINE = f'id = "org.example:shop:1.0.0"\nslices = [{{artifact = "{CART}"}}]\n'
 PUBLISHER = {"more": ["publish.topic.0.config=sold"]}
 
 
-def refusals(folder, text, jar, release="1.0.0-rc4", plays=("deploy",), **variables):
+def refusals(folder, text, jar, plays=("deploy",), **variables):
     slice_jar(folder / "cart-1.0.0.jar", CART, **jar)
     (folder / "shop.toml").write_text(text)
     variables["aether_blueprint"] = str(folder / "shop.toml")
-    variables["aether_jar"] = node_jar(folder / release / "node.jar", manifest=release)
     return list(wrong_files(inventory_of(variables), plays, {}.get))
 
 
@@ -41,10 +39,9 @@ def refusals(folder, text, jar, release="1.0.0-rc4", plays=("deploy",), **variab
         (INLINE, {}, "bad_input"),
     ],
 )
-def test_a_build_that_rc4_cannot_run_is_refused(tmp_path, text, jar, code):
+def test_a_build_that_aether_cannot_run_is_refused(tmp_path, text, jar, code):
     (refusal,) = refusals(tmp_path, text, jar)
     assert refusal.endswith(f"[{code}]")
-    assert refusals(tmp_path, text, jar, release="1.0.0-alpha") == []
 
 
 def test_the_variables_of_the_deployment_count(tmp_path):

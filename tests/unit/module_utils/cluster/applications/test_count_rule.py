@@ -6,7 +6,6 @@
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
-    Floor,
     Slice,
     from_toml,
 )
@@ -21,12 +20,10 @@ from hypothesis import strategies as st
 
 NAME = "org.example:cart"
 CART = Slice(f"{NAME}:1.0.0", 3, 2)
-APRIL = Floor()
-RC4 = Floor(3, 2)
 
 
-def ruled(value, members, entry=CART, floor=APRIL):
-    return counts_for(read_rule(value), [entry], members, floor)
+def ruled(value, members, entry=CART):
+    return counts_for(read_rule(value), [entry], members)
 
 
 @pytest.mark.parametrize(("members", "count"), [(3, 3), (5, 4), (7, 6), (15, 12)])
@@ -72,7 +69,7 @@ def test_a_name_with_capitals_gets_its_spelling(name):
 def test_an_unknown_name_gets_the_nearest():
     (warning,) = ruled({"org.example:card": 2}, 3).warnings
     assert warning.endswith(f"The nearest is {NAME}.")
-    assert not counts_for(read_rule({NAME: 2}), [], 3, APRIL).warnings
+    assert not counts_for(read_rule({NAME: 2}), [], 3).warnings
 
 
 def test_only_its_name_scales_a_singleton():
@@ -82,16 +79,15 @@ def test_only_its_name_scales_a_singleton():
     assert ruled({NAME: "100%"}, 3, single).counts == {CART.artifact: 3}
 
 
-@given(st.integers(1, 9), st.integers(3, 7), st.integers(1, 4), st.integers(4, 9), st.booleans())
-def test_the_short_form_corrects_what_a_name_refuses(count, members, minimum, maximum, is_rc4):
+@given(st.integers(1, 9), st.integers(3, 7), st.integers(1, 4), st.integers(4, 9))
+def test_the_short_form_corrects_what_a_name_refuses(count, members, minimum, maximum):
     text = f'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "{CART.artifact}"\n'
     text += f"instances = 4\nminAvailable = {minimum}\nmaxInstances = {maximum}\n"
     (entry,) = from_toml(text)[0].slices
-    floor = RC4 if is_rc4 else APRIL
-    possible = range(max(minimum, floor.instances), min(maximum, members) + 1)
+    possible = range(max(minimum, 3), min(maximum, members) + 1)
     nearest = sorted(possible, key=lambda number: abs(number - count))[:1]
-    short = ruled(count, members, entry, floor)
-    named = ruled({NAME: count}, members, entry, floor)
+    short = ruled(count, members, entry)
+    named = ruled({NAME: count}, members, entry)
     assert list(short.counts.values()) == nearest and not short.refusals
     assert bool(short.notes) == bool(named.refusals) == (count not in possible)
 

@@ -2,16 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which blueprints the product removed by itself: from recorded events, and from made ones."""
+"""Which blueprints the product removed by itself, by the events."""
 
 from __future__ import annotations
 
-import json
-from pathlib import Path
-
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (
     APPLIED,
     BEGUN,
@@ -23,22 +18,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applicat
     removed_by_product,
     short_reason,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
 
-RECORDING = Path(__file__).parents[3] / "recordings/rc1/bad-versions/2-events.json"
 SHOP, CART, PAY = "org.example:shop:1.0.0", "org.example:cart:2.0.0", "org.example:pay:1.0.0"
-
-
-class Recorded:
-    """A client of one member that answers as recorded."""
-
-    def ask_all(self, question, endpoints):
-        return [question(e) for e in endpoints]
-
-    def read(self, endpoint, path):
-        return Answer(200, json.loads(RECORDING.read_text())["response"]["body"], "")
 
 
 def happened(*events):
@@ -52,11 +33,14 @@ def _event(at, kind, what, node="n1"):
     return Event(at, kind, "", what, node, "it broke" if kind == FAILED else "")
 
 
-def test_the_recorded_failure_names_the_blueprint_and_its_reason():
-    events = v1.all_slice_events(Recorded(), parse_endpoints(["n1=http://127.0.0.1:1"]))
-    failure = removed_by_product(events, present=[])[SHOP]
-    assert failure.artifact == "org.example.rc1:echo-slice-echo-service:1.4.0"
-    assert failure.reason == "java.lang.IllegalStateException: this version does not start"
+def test_a_failure_names_the_blueprint_and_its_reason():
+    failure = removed_by_product(happened((APPLIED, SHOP), (FAILED, CART)), present=[])[SHOP]
+    assert (failure.artifact, failure.reason) == (CART, "it broke")
+
+
+def test_a_stack_trace_is_cut_down_to_its_cause():
+    trace = "Wrapped at a.B.c(B.java:1) Caused by: IllegalStateException: no at a.D.e(D.java:2)"
+    assert short_reason(f"{trace} ... 3 more") == "IllegalStateException: no"
 
 
 @pytest.mark.parametrize(

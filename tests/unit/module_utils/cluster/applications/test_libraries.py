@@ -15,17 +15,13 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import as_node_writes
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.libraries import (
-    Library,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
     slice_jars,
 )
-from simnode.testing import SimCluster
+from support.clusters.rc4_members import Members
 from support.files.slice_jars import SHARED, slice_jar
-from support.hosts.disks import LocalDisks, run, start
 
 MONEY, CACHE = "org.example:money:2.1.0-Final", "org.example:infra-cache:1.0.0"
 USES = SHARED + "org.example:money:^2.1.0.Final\n[infra]\norg.example:infra-cache:^1.0.0\n"
@@ -34,10 +30,9 @@ TAX = "org.example:tax:1.0.0"
 
 @pytest.fixture
 def cluster(tmp_path):
-    with SimCluster(3) as made:
-        made.disks, made.files = LocalDisks(tmp_path, made.ids), tmp_path / "m2"
-        start(made, made.disks)
-        yield made
+    with Members(tmp_path).start_all() as members:
+        members.files = tmp_path / "m2"
+        yield members
 
 
 def release(cluster, version, libraries=USES, **options):
@@ -45,7 +40,7 @@ def release(cluster, version, libraries=USES, **options):
     slice_jar(cluster.files / path_of(artifact), artifact, calls=[TAX], libraries=libraries)
     text = 'id = "org.example:shop:%s"\n[[slices]]\nartifact = "%s"\n'
     file.write_text(text % (version, artifact))
-    return run(deploy, cluster, cluster.disks, src=str(file), min_healthy_time=0.0, **options)
+    return cluster.task(deploy, src=str(file), min_healthy_time=0.0, **options)
 
 
 def build_the_rest(cluster):
@@ -56,11 +51,6 @@ def build_the_rest(cluster):
             jar.writestr("Library.class", name)
 
 
-def hosts_with(cluster, artifact):
-    folders = cluster.disks.folders.items()
-    return [node for node, folder in folders if Path(folder.path, path_of(artifact)).exists()]
-
-
 def test_libraries_and_called_slices_reach_each_host_or_are_refused(cluster):
     with pytest.raises(AetherError) as error:
         release(cluster, "2026.01.05", check_mode=True)
@@ -69,10 +59,10 @@ def test_libraries_and_called_slices_reach_each_host_or_are_refused(cluster):
     build_the_rest(cluster)
     release(cluster, "2026.01.05")
     assert not release(cluster, "2026.01.05")["changed"]
-    shutil.rmtree(cluster.disks.folders["n3"].path)  # as a new host
-    run(slice_jars, cluster, cluster.disks)
+    shutil.rmtree(cluster.hosts.folders["n3"].path)  # as a new host
+    cluster.task(slice_jars)
     for artifact in ("org.example:cart:2026.1.5", TAX, MONEY, CACHE):
-        assert hosts_with(cluster, artifact) == ["n1", "n2", "n3"]
+        assert cluster.hosts_with(artifact) == ["n1", "n2", "n3"]
     with pytest.raises(AetherError) as error:
         release(cluster, "2026.2.0", USES.replace("core:^1.0.0-rc1", "core:^1.0.0-rc2"))
     assert [r["code"] for r in error.value.data["refusals"]] == ["newer_library"]
@@ -88,17 +78,17 @@ def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster):
             os.utime(marker, (time.time() - hours * 3600,) * 2)
 
     build_the_rest(cluster)
-    folder, first = cluster.disks.folders["n1"], "org.example:cart:1.0.0"
+    folder, first = cluster.hosts.folders["n1"], "org.example:cart:1.0.0"
     release(cluster, "1.0.0")
     release(cluster, "1.1.0", SHARED)
     last_needed(hours=5)
     release(cluster, "1.2.0", SHARED)
-    assert hosts_with(cluster, first) == ["n1", "n2", "n3"]
+    assert cluster.hosts_with(first) == ["n1", "n2", "n3"]
     last_needed(hours=5)
     for uptime, stays in ((6 * 3600, True), (3600, False)):
         folder.clean_jars([], uptime)
-        assert ("n1" in hosts_with(cluster, first)) is stays
-    assert "n1" in hosts_with(cluster, MONEY)
+        assert ("n1" in cluster.hosts_with(first)) is stays
+    assert "n1" in cluster.hosts_with(MONEY)
 
 
 @pytest.mark.parametrize(
@@ -107,30 +97,3 @@ def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster):
 )
 def test_versions_as_the_node_writes_them(given, written):
     assert as_node_writes("org.example:cart:" + given) == "org.example:cart:" + written
-
-
-@pytest.mark.parametrize(
-    ("wanted", "works"),
-    [
-        (Library("org.pragmatica-lite:core", "1.1.0"), True),
-        (Library("org.pragmatica-lite:core", "1.10.0"), False),
-        (Library("org.pragmatica-lite:core", "0.9.0"), False),
-        (Library("org.pragmatica-lite:core", "1.1.0", "~"), False),
-        (Library("org.example:money", "2.0.0"), True),
-        (Library("org.example:infra-cache", "1.3.0", is_infra=True), False),
-    ],
-)
-def test_which_library_works_where_another_version_is_loaded(wanted, works):
-    assert wanted.works_with(wanted._replace(version="1.2.0")) is works
-
-
-def test_a_library_that_the_node_lacks_is_refused_only_if_the_slice_uses_it(cluster):
-    listed = SHARED + "org.pragmatica-lite.aether:resource-interceptors:^1.0.0-rc1\n"
-    called = slice_jar(cluster.files / path_of(TAX), TAX, libraries=listed)
-    assert release(cluster, "1.0.0", listed, check_mode=True)["changed"]
-    with zipfile.ZipFile(called, "a") as jar:
-        used = "org/pragmatica/aether/resource/interceptor/CacheMethodInterceptor"
-        jar.writestr("org/example/CartFactory.class", used)
-    with pytest.raises(AetherError, match="needs the resource CacheMethodInterceptor"):
-        release(cluster, "1.0.0", listed, check_mode=True)
-    assert release(cluster, "1.0.0", listed, check_mode=True, allow=["no_factory"])["changed"]

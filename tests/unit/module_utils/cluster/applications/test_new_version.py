@@ -23,7 +23,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.slice_
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    artifact,
     blueprint,
     deploy,
 )
@@ -35,18 +34,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state imp
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.switchover.applications import (
     Applications,
 )
-from simnode.testing import SimCluster
+from support.clusters.rc4_members import Members
 from support.files.slice_jars import HEAD, slice_jar, topic_lines
-from support.hosts.disks import LocalDisks, run, start
 
 COUNT, ADD = ("GET", "/cart/count", "public"), ("POST", "/cart", "public")
 SUBSCRIBES = topic_lines(subscribes=["orders"])
 TASK = [
-    "scheduled.tasks.count=1",
-    "scheduled.task.0.config=scheduling.sweep",
-    "scheduled.task.0.method=sweep",
-]
-TASK_OF_RC4 = [
     "reactive.count=1",
     "reactive.0.category=scheduled",
     "reactive.0.config=scheduling.sweep",
@@ -95,14 +88,13 @@ def test_a_jar_that_cannot_be_read_is_named_and_proves_no_loss():
     ]
 
 
-@pytest.mark.parametrize("lines", [TASK, TASK_OF_RC4])
-def test_scheduled_tasks_are_read_in_both_forms(tmp_path, lines):
-    manifest = read_slice(slice_jar(tmp_path / "a.jar", "g:cart:1.0.0", more=lines))
+def test_scheduled_tasks_are_read(tmp_path):
+    manifest = read_slice(slice_jar(tmp_path / "a.jar", "g:cart:1.0.0", more=TASK))
     assert manifest.scheduled_tasks == (Handler("scheduling.sweep", "sweep"),)
     assert not manifest.only_answers
 
 
-def test_a_subscriber_gets_no_stand_in_if_its_manifest_does_not_name_the_factory(tmp_path):
+def test_a_subscriber_is_noticed_also_if_its_manifest_does_not_name_the_factory(tmp_path):
     with zipfile.ZipFile(tmp_path / "a.jar", "w") as jar:
         jar.writestr("META-INF/MANIFEST.MF", HEAD % ("g:cart:1.0.0", "g.Other"))
         jar.writestr("META-INF/slice/Cart.manifest", "\n".join(SUBSCRIBES))
@@ -122,21 +114,16 @@ def build(folder, version, routes=(COUNT,), more=()):
 
 @pytest.fixture
 def shop(tmp_path, monkeypatch):
-    """Run modules on an April cluster. ``said``: lines, each with the slices that ran then."""
+    """Run modules on simulated members. ``said``: lines, each with the slices that ran then."""
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path, cluster.ids)
-        start(cluster, disks, '"local", "builtin"')
+    with Members(tmp_path).start_all() as cluster:
 
         def slices():
-            entries = cluster.get("n1", "/api/slices").get("slices", [])
-            return [entry["artifact"] for entry in entries]
+            return list(cluster.active())
 
         def module(task, **options):
             quick = {"min_healthy_time": 0.0} if task is deploy else {}
-            return run(
-                task, cluster, disks, folder=str(tmp_path), read_timeout=5.0, **quick, **options
-            )
+            return cluster.task(task, **quick, **options)
 
         def refusal(task, **options):
             with pytest.raises(AetherError) as error:
@@ -162,17 +149,17 @@ def test_deploy_names_what_goes_and_comes_and_refuses_to_lose_all_routes(shop, t
         assert refusal["option"] == "aether_deploy_allow=no_check_path,no_routes"
         assert "GET /cart/count, POST /cart" in refusal["sentence"]
     assert not list(tmp_path.rglob(path_of("org.example:cart:2.0.0")))
-    shop.run(deploy, src=without, allow=["no_routes"], stand_in=False)
+    shop.run(deploy, src=without, allow=["no_routes"])
     assert shop.slices() == ["org.example:cart:2.0.0"]
 
 
 @pytest.mark.lengthy
 def test_lost_messages_are_announced_before_a_subscriber_is_replaced(shop, tmp_path):
     first = build(tmp_path, "1.0.0", more=SUBSCRIBES)
-    assert "Messages" not in shop.run(deploy, src=first, allow=["no_section"])["msg"]
-    assert "Messages" not in shop.run(deploy, src=first, allow=["no_section"])["msg"]
+    assert "Messages" not in shop.run(deploy, src=first)["msg"]
+    assert "Messages" not in shop.run(deploy, src=first)["msg"]
     second = build(tmp_path, "1.1.0", more=topic_lines(subscribes=["refunds"]))
-    options = {"src": second, "allow": ["no_section"]}
+    options = {"src": second}
     plan = shop.run(deploy, check_mode=True, **options)["msg"].splitlines()
     assert "Subscriptions that go: cart to orders." in plan
     assert "Subscriptions that come: cart to refunds." in plan
@@ -181,32 +168,16 @@ def test_lost_messages_are_announced_before_a_subscriber_is_replaced(shop, tmp_p
     assert "Messages" not in shop.run(deploy, check_mode=True, has_clients=False, **options)["msg"]
     result = shop.run(deploy, **options)
     assert (line, ["org.example:cart:1.0.0"]) in shop.said
-    assert not [action for action in result["actions"] if "-former" in action["why"]]
     assert "Messages to refunds" in shop.run(blueprint, src=first, allow_swap=True)["msg"]
 
 
-@pytest.mark.lengthy
-def test_a_scheduled_task_is_refused_unless_the_slice_runs_with_it(shop, tmp_path):
-    first = build(tmp_path, "1.0.0", more=TASK)
-    shop.run(artifact, artifact="org.example:cart:1.0.0", src=str(tmp_path / "cart-1.0.0.jar"))
-    for task in (deploy, blueprint):
-        refusal = shop.refusal(task, src=first)
-        assert refusal["option"] == "aether_deploy_allow=scheduled_task"
-        assert "org.example:cart:1.0.0 has the scheduled task sweep" in refusal["sentence"]
-    assert shop.slices() == []
-    shop.run(blueprint, src=first, allow=["scheduled_task"])
-    assert not shop.run(blueprint, src=first)["changed"]
-    shop.run(deploy, src=first)
-    assert shop.run(deploy, src=build(tmp_path, "1.1.0", more=TASK), check_mode=True)["changed"]
-
-
-def switchover(folder, more=(), source="alpha", target="alpha", new=""):
+def switchover(folder, more=(), new=""):
     """The source runs version 1.0.0."""
     build(folder, "1.0.0", [COUNT, ADD], more)
     name = "org.example:cart:1.0.0"
     state = State((Kept("org.example:shop:0.9.0", (Part(name, 3),)),), {name: 3})
     saved = SimpleNamespace(state=state, jars={name: folder / "cart-1.0.0.jar"})
-    return Applications(saved, source, target, new)
+    return Applications(saved, new)
 
 
 def codes(applications):
@@ -222,11 +193,3 @@ def test_a_switchover_compares_the_new_version_with_the_source(tmp_path):
     assert codes(fewer) == []
     assert codes(switchover(tmp_path, new=build(tmp_path, "2.0.0", []))) == ["no_routes"]
     assert list(switchover(tmp_path).differences()) == []
-
-
-def test_a_switchover_starts_no_scheduled_task_anew_on_an_april_build(tmp_path):
-    new = build(tmp_path, "1.1.0", more=TASK)
-    assert codes(switchover(tmp_path, new=new)) == ["scheduled_task"]
-    assert codes(switchover(tmp_path, TASK, source="rc4")) == ["scheduled_task"]
-    assert codes(switchover(tmp_path, TASK)) == []
-    assert codes(switchover(tmp_path, new=new, target="rc4")) == []

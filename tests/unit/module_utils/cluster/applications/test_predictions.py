@@ -2,15 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a deployment on 1.0.0-rc4 refuses, keeps and announces."""
+"""What a deployment refuses, keeps and announces."""
 
 from __future__ import annotations
 
-from dataclasses import replace
-from types import SimpleNamespace
-
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.rc4_api import rc4
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
     predictions,
 )
@@ -35,20 +31,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     blueprint,
     deploy,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
-    state,
-    state_info,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.switchover.applications import (
-    Applications,
-)
-from simnode.testing import SimCluster
-from support.clusters.rc4_members import CART, SHOP, FiveMembers, Members
+from support.clusters.rc4_members import CART, SHOP, FiveMembers, Members, codes
 from support.files.slice_jars import slice_jar
-from support.hosts import disks
 
-pytestmark = pytest.mark.usefixtures("quick_deployments_on_rc4")
+pytestmark = pytest.mark.usefixtures("quick_deployments")
 
 UNCHECKED = {"check_path": None, "min_healthy_time": 0.0, "allow": ["no_check_path"]}
 NEW_CART = "org.example:cart:1.1.0"
@@ -56,24 +42,20 @@ TAX = "org.example:tax:1.0.0"
 FILE = SHOP % ("1.0.0", "1.0.0")
 
 
-def codes(error):
-    return [refusal["code"] for refusal in error.data["refusals"]]
-
-
 def conflicts(*manifests, listed=(CART, TAX)):
     by_artifact = {manifest.artifact: manifest for manifest in manifests}
-    return [finding.code for finding in rc4.conflicts(listed, by_artifact)]
+    return [finding.code for finding in predictions.conflicts(listed, by_artifact, ())]
 
 
 @pytest.mark.parametrize("envelope", ["7", "8", "1", "999", "1008", "x"])
 def test_another_format_is_refused(envelope):
-    (finding,) = rc4.unloadable([Manifest(CART, envelope=envelope)])
+    (finding,) = predictions.unloadable([Manifest(CART, envelope=envelope)])
     assert f"Envelope-Version {envelope})" in finding.sentence
 
 
 @pytest.mark.parametrize("envelope", ["1000", "1007", "dev", ""])
 def test_a_format_that_nodes_load_is_taken(envelope):
-    assert rc4.unloadable([Manifest(CART, envelope=envelope)]) == []
+    assert list(predictions.unloadable([Manifest(CART, envelope=envelope)])) == []
 
 
 @pytest.mark.parametrize(
@@ -169,13 +151,10 @@ def test_a_scaled_slice_keeps_its_count_until_the_inventory_gives_one(tmp_path, 
 
 
 @pytest.mark.lengthy
-def test_a_dry_run_refuses_what_the_cluster_would_and_states_the_outage(tmp_path, monkeypatch):
-    monkeypatch.setattr(type(rc4), "OUTAGE_SECONDS", 17)
+def test_a_dry_run_refuses_what_the_cluster_would_and_states_the_outage(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
-        assert (
-            "about 17 s" in cluster.task(deploy, check_mode=True, **cluster.build("1.1.0"))["msg"]
-        )
+        assert "about 1 s" in cluster.task(deploy, check_mode=True, **cluster.build("1.1.0"))["msg"]
         invalid = cluster.build("1.1.0", "maxInstances = 2\n")
         assert codes(cluster.refusal(deploy, check_mode=True, **invalid)) == ["invalid"]
 
@@ -195,34 +174,28 @@ def test_the_last_lines_repeat_that_a_route_refuses_everybody(tmp_path):
     assert message.endswith("[closed_route]") and message.splitlines()[-1] in said
 
 
-@pytest.mark.lengthy
-def test_a_slice_of_april_reaches_no_cluster_of_rc4(tmp_path, monkeypatch):
-    def upgrade(_params, session):
-        gathered = state_info.Gathered.read(session, session.look(), "", None)
-        state_info._refuse_unfit({"hosts": []}, session, gathered)
-
-    path = str(tmp_path / "state")
+def test_a_slice_of_the_april_builds_is_refused(tmp_path):
     jar = slice_jar(tmp_path / "cart-1.0.0.jar", CART, envelope="8")
     source = tmp_path / "shop.toml"
-    source.write_text(FILE + "instances = 3\n")
-    with SimCluster(3) as april:
-        hosts = disks.LocalDisks(tmp_path / "april", april.ids)
-        disks.start(april, hosts)
-        disks.run(deploy, april, hosts, src=str(source), **UNCHECKED)
-        disks.run(state, april, hosts, state="saved", path=path)
-        monkeypatch.setattr(state_info, "generation_to_start", lambda *_given: "rc4")
-        with pytest.raises(state_info.AetherError, match="April builds.*undeploy"):
-            disks.run(SimpleNamespace(ARGUMENT_SPEC={}, run=upgrade), april, hosts)
-
-    switchover = Applications(saved.read(path), "alpha", "rc4")
-    assert [finding.code for finding in switchover.findings()] == ["slice_format"]
-    assert list(replace(switchover, target_generation="alpha").findings()) == []
-
+    source.write_text(FILE)
     with Members(tmp_path).start_all() as cluster:
-        assert codes(cluster.refusal(deploy, src=str(source))) == ["slice_format"]
+        error = cluster.refusal(deploy, src=str(source))
+        assert codes(error) == ["slice_format"] and "April builds" in error.message
         assert codes(cluster.refusal(artifact, artifact=CART, src=str(jar))) == ["slice_format"]
-        assert codes(cluster.refusal(state, path=path)) == ["slice_format"]
-        assert not list(tmp_path.glob("hosts/**/*.jar"))
-        cluster.hosts.folders = hosts.folders  # as if the hosts had kept the JAR
+        cluster.provide(CART, envelope="8")  # as if the hosts had kept the JAR
         assert codes(cluster.refusal(blueprint, src=str(source))) == ["slice_format"]
-        assert cluster.blueprints() == []
+
+
+def test_a_caller_in_another_blueprint_is_bound_as_well():
+    others = {CART: "org.example:office:1.0.0"}
+    (finding,) = predictions.bound_callers([Manifest(NEW_CART)], others)
+    assert finding.sentence.startswith("the blueprint org.example:office:1.0.0 calls")
+    assert not list(predictions.bound_callers([Manifest(CART)], others))
+
+
+def test_the_members_that_lack_a_section_are_named():
+    cart = Manifest(CART, (Resource("SqlConnector", "database.stock"),))
+    sections = {"n1": {"database"}, "n2": {"database.stock"}, "n3": set()}
+    members = [MemberSettings(n, frozenset(own), "open", 8070) for n, own in sections.items()]
+    (finding,) = predictions.missing_sections([cart], (), members)
+    assert "needs the section database.stock on n1, n3." in finding.sentence

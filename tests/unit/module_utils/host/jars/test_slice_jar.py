@@ -42,20 +42,22 @@ def test_a_slice_says_what_it_needs(tmp_path):
     assert manifest.calls == ()
 
 
-def test_topics_streams_and_values_are_needs_too(tmp_path):
+def test_topics_streams_and_interceptors_are_needs_too(tmp_path):
     """As the product's build writes them."""
     path = tmp_path / "cart.jar"
     with zipfile.ZipFile(path, "w") as jar:
         jar.writestr("META-INF/MANIFEST.MF", HEAD % (CART, "org.example.Other"))
         more = "slice.factory=%s\npublish.topic.0.config=topics.orders\nstream.access.0.config=a\n"
         jar.writestr("META-INF/slice/Other.manifest", more % "org.example.Other")
-        jar.writestr("org/example/Other.class", b"\x01\x00\x0arequireInt\x01\x00\x03abc")
+        jar.writestr(
+            "org/example/Other.class", "org/pragmatica/aether/resource/interceptor/AInterceptor"
+        )
     manifest = read_slice(path)
     assert manifest.resources == (
         Resource("Publisher", "topics.orders"),
         Resource("StreamAccess", "a"),
+        Resource("AInterceptor", ""),
     )
-    assert manifest.needs_values
 
 
 def test_a_blueprint_with_indented_lines_is_replaced_whole(tmp_path):
@@ -130,16 +132,6 @@ def test_a_file_with_the_name_of_another_slice(tmp_path):
     search = JarSearch([tmp_path])
     assert search.find_slice(CART) is None
     assert "is the slice org.example:cart:1.0.0." in search.remarks[CART]
-
-
-def test_a_slice_of_alpha_names_its_factory_only_among_its_classes(tmp_path):
-    path = tmp_path / "cart.jar"
-    text = "impl.classes=a.%s,a.%sFactory\nroute.0.method=GET\nroute.0.path=/%s\n"
-    with zipfile.ZipFile(path, "w") as jar:
-        jar.writestr("META-INF/MANIFEST.MF", HEAD % (CART, "a.CartFactory"))
-        for name in ("BigCart", "Cart"):
-            jar.writestr("META-INF/slice/%s.manifest" % name, text % (name, name, name))
-    assert read_slice(path).routes == (Route("GET", "/Cart", "public"),)
 
 
 @pytest.mark.parametrize("folder", ["target", "cart/target", "slices/cart/target"])

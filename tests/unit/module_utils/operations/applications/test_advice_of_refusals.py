@@ -7,10 +7,11 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.option_names import naming
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -30,11 +31,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     note_of,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import as_list
-from support.clusters import routed
-from support.clusters.deploying import QUICK, members
-from support.clusters.routed import artifact
+from support.clusters.rc4_members import DATABASE, UNCHECKED, FiveMembers, artifact, blueprint_text
 from support.files.slice_jars import blueprint_jar, slice_jar
-from support.hosts.disks import run
 
 pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_deployments")]
 EXTRA_VARIABLE = re.compile(r"\b(aether_\w+)=([\w,.]*\w)")
@@ -42,13 +40,13 @@ CART = artifact("cart")
 
 
 class User:
-    """Has deployed the application "shop" with two instances of the slice "cart"."""
+    """Has deployed the application "shop" with three instances of the slice "cart"."""
 
     def __init__(self, cluster, folder):
         self.cluster = cluster
         self.folder = folder
         self.is_short = False  # of a member
-        self.run(deploy, **self.build("1.0.0", cart=2))
+        self.run(deploy, **self.build("1.0.0", cart=3))
 
     def build(self, version, application_name="shop", needs=(), has_routes=True, **counts):
         """Write a blueprint and its JARs. Returns the options that deploy them."""
@@ -56,24 +54,23 @@ class User:
             routes = [("GET", f"/{name}", "public")] if has_routes else []
             slice_jar(self.folder / f"{name}-{version}.jar", artifact(name, version), needs, routes)
         file = self.folder / f"{application_name}.toml"
-        file.write_text(routed.blueprint(application_name, version, **counts))
-        return {"src": str(file), **QUICK}
+        file.write_text(blueprint_text(application_name, version, **counts))
+        return {"src": str(file), **UNCHECKED}
 
     def with_migration(self, version, file_name):
-        options = self.build(version, cart=2)
+        options = self.build(version, cart=3)
         text = Path(options["src"]).read_text()
         jar = blueprint_jar(self.folder / f"shop-{version}-blueprint.jar", text, file_name)
-        return {**options, "src": str(jar), "migration_timeout": 5.0, "stand_in": False}
+        return {**options, "src": str(jar), "migration_timeout": 1.0}
 
     def run(self, operation, **options):
-        return run(operation, self.cluster, self.cluster.disks, **options)
+        return self.cluster.task(operation, **options)
 
     def refusal(self, operation, **options):
         """Return the message as a playbook shows it."""
         variables = other_names(operation, {"names_variables": True})
-        with naming(variables), pytest.raises(AetherError) as error:
-            self.run(operation, **options)
-        return error.value.message
+        with naming(variables):
+            return self.cluster.refusal(operation, **options).message
 
     def follow(self, message, operation, **options):
         """Run with each variable that the message sets. As in Ansible, the last value counts."""
@@ -90,99 +87,83 @@ class User:
         """Get a refusal, and add the variables that it offers."""
         return self.follow(self.refusal(operation, **options), operation, **options)
 
-    def wanted(self):
-        slices = self.cluster.get("n1", "/api/slices").get("slices", [])
-        return {entry["artifact"]: entry["targetInstances"] for entry in slices}
-
     def switch(self, **switches):
-        for member in self.cluster.ids[:2] if self.is_short else self.cluster.ids:
-            self.cluster.set(member, **switches)
+        for member in list(self.cluster.running):
+            self.cluster.switch(member, **switches)
 
     def lose_member(self):
         self.is_short = True
-        self.cluster.stop("n3")
-        self.cluster.disks.down.add("n3")
-        self.cluster.wait(lambda: self.cluster.connected("n1") == 1, "n1 to notice")
-        self.cluster.wait_for_quiet()
+        self.cluster.stop("n5")
+        self.cluster.hosts.down.add("n5")
+        self.cluster.advance(30)
 
 
-@pytest.fixture(name="user", params=["complete", "one_member_down"])
-def user_of_three_members(request, tmp_path):
-    with members(tmp_path) as cluster:
-        user = User(cluster, tmp_path)
-        if request.param == "one_member_down":
-            user.lose_member()
-        yield user
+@pytest.fixture
+def complete(tmp_path):
+    with FiveMembers(tmp_path, DATABASE).start_all() as cluster:
+        yield User(cluster, tmp_path)
+
+
+@pytest.fixture(params=[pytest.param("complete", marks=pytest.mark.slow), "one_member_down"])
+def user(request, complete):
+    if request.param == "one_member_down":
+        complete.lose_member()
+    return complete
 
 
 # --- deploy, scale_slices and undeploy
 
 
 def test_more_instances_than_members(user):
-    message = user.refusal(blueprint, artifact=CART, instances=4)
+    message = user.refusal(blueprint, artifact=CART, instances=6)
     assert "increase slice capacity by 1 (playbook add_node)" in message
-    assert ("n3 does not answer" in message) == user.is_short
-    user.follow(message, blueprint, artifact=CART, instances=4)
-    assert user.wanted() == {CART: 4}
+    assert ("n5 does not answer" in message) == user.is_short
+    user.follow(message, blueprint, artifact=CART, instances=6)
+    assert user.cluster.wanted() == {CART: 6}
 
 
-def test_a_member_that_is_down_needs_no_new_node(tmp_path):
-    with members(tmp_path) as cluster:
-        user = User(cluster, tmp_path)
-        user.lose_member()
-        options = user.build("1.1.0", cart=3)
-        message = user.refusal(deploy, **options)
-        assert "n3 does not answer. Run status, which prints the command that helps." in message
-        assert "add_node" not in message
-        assert "is deployed" in user.follow(message, deploy, **options)["msg"]
+def test_a_member_that_is_down_needs_no_new_node(complete):
+    complete.lose_member()
+    options = complete.build("1.1.0", cart=5)
+    message = complete.refusal(deploy, **options)
+    assert "n5 does not answer. Run status, which prints the command that helps." in message
+    assert "add_node" not in message
+    assert "is deployed" in complete.follow(message, deploy, **options)["msg"]
 
 
-def test_a_member_that_is_drained_needs_no_new_node(tmp_path):
-    with members(tmp_path) as cluster:
-        user = User(cluster, tmp_path)
-        cluster.post("n1", "/api/node/drain/n3")
-        path = "/api/node/lifecycle/n3"
-        cluster.wait(lambda: cluster.get("n1", path)["state"] == "DECOMMISSIONED", "the drain")
-        message = user.refusal(blueprint, artifact=CART, instances=3)
-        assert "n3 is not on duty. Run status" in message
-        assert "add_node" not in message
-
-
-def test_a_member_that_the_inventory_lacks_needs_no_new_node(tmp_path):
-    with members(tmp_path) as cluster:
-        user = User(cluster, tmp_path)
-        user.lose_member()
-        known = cluster.endpoint_list(["n1", "n2"])
-        message = user.refusal(blueprint, artifact=CART, instances=3, endpoints=known)
-        assert "n3 is not in the inventory. Run status" in message
-        assert "add_node" not in message
+def test_a_member_that_the_inventory_lacks_needs_no_new_node(complete):
+    complete.lose_member()
+    known = complete.cluster.endpoint_list(["n1", "n2", "n3", "n4"])
+    message = complete.refusal(blueprint, artifact=CART, instances=5, endpoints=known)
+    assert "n5 is not in the inventory. Run status" in message
+    assert "add_node" not in message
 
 
 def test_a_dropped_slice_takes_two_consents(user):
-    user.run(deploy, **user.build("1.0.0", cart=2, tax=2))
-    options = {**user.build("1.0.0", cart=2), "prune": True}
+    user.run(deploy, **user.build("1.0.0", cart=3, tax=3))
+    options = {**user.build("1.0.0", cart=3), "prune": True}
     assert "-e aether_prune=true" in user.refusal(deploy, **{**options, "prune": False})
     user.insist(deploy, **options, allow=["no_routes"])
-    assert user.wanted() == {CART: 2}
+    assert user.cluster.wanted() == {CART: 3}
 
 
 def test_scale_slices_swaps_a_version_on_request(user):
-    user.build("1.1.0", cart=2)
+    user.build("1.1.0", cart=3)
     newer = artifact("cart", "1.1.0")
     user.run(artifact_module, artifact=newer, src=str(user.folder / "cart-1.1.0.jar"))
     user.insist(blueprint, src=str(user.folder / "shop.toml"))
-    assert user.wanted() == {newer: 2}
+    assert user.cluster.wanted() == {newer: 3}
 
 
 @pytest.mark.parametrize("allowed", [[], ["no_routes"]])
 def test_two_predictions_are_overridden_by_one_command(user, allowed):
-    options = user.build("1.1.0", needs=[("SqlConnector", "stock")], has_routes=False, cart=2)
+    options = user.build("1.1.0", needs=[("SqlConnector", "stock")], has_routes=False, cart=3)
     result = user.insist(deploy, **options, allow=allowed, check_mode=True)
     assert "would be deployed" in result["msg"]
 
 
 def test_a_missing_jar_is_found_in_the_named_folder(user):
-    options = user.build("1.1.0", cart=2)
+    options = user.build("1.1.0", cart=3)
     (user.folder / "target").mkdir()
     (user.folder / "cart-1.1.0.jar").rename(user.folder / "target" / "cart-1.1.0.jar")
     elsewhere = user.folder / "blueprints" / "shop.toml"
@@ -190,34 +171,41 @@ def test_a_missing_jar_is_found_in_the_named_folder(user):
     options["src"] = str(Path(options["src"]).rename(elsewhere))
     assert "name its folder in aether_jars" in user.refusal(deploy, **options)
     user.run(deploy, **options, jars=[str(user.folder / "target")])
-    assert user.wanted() == {artifact("cart", "1.1.0"): 2}
+    assert user.cluster.wanted() == {artifact("cart", "1.1.0"): 3}
 
 
 def test_a_blueprint_without_its_jars_is_applied_by_deploy(user):
-    options = user.build("1.0.0", "bank", pay=2)
+    options = user.build("1.0.0", "bank", pay=3)
     assert re.search("with (the playbook )?deploy", user.refusal(blueprint, src=options["src"]))
     user.run(deploy, **options)
-    assert user.wanted() == {CART: 2, artifact("pay"): 2}
+    assert user.cluster.wanted() == {CART: 3, artifact("pay"): 3}
 
 
 def test_a_count_below_the_minimum_needs_another_blueprint(user):
-    text = routed.blueprint("shop", cart=2)
-    user.run(blueprint, content=text.replace("minAvailable = 1", "minAvailable = 2"))
-    assert "with a lower minAvailable" in user.refusal(blueprint, artifact=CART, instances=1)
+    text = blueprint_text(cart=4)
+    user.run(blueprint, content=text + "minAvailable = 4\n")
+    assert "with a lower minAvailable" in user.refusal(blueprint, artifact=CART, instances=3)
     user.run(blueprint, content=text)
-    user.run(blueprint, artifact=CART, instances=1)
-    assert user.wanted() == {CART: 1}
+    user.run(blueprint, artifact=CART, instances=3)
+    assert user.cluster.wanted() == {CART: 3}
 
 
-def test_an_application_that_another_one_calls_is_removed_last(user):
-    options = user.build("1.0.0", "bank", pay=2)
+def test_an_application_that_another_one_calls_is_removed_last(user, monkeypatch):
+    def with_call(*asked):
+        """The simulated node does not read what a slice calls."""
+        called = {artifact("bank"): frozenset([CART])}
+        return [replace(d, dependencies=called.get(d.id, frozenset())) for d in documents(*asked)]
+
+    documents = API.documents
+    monkeypatch.setattr(API, "documents", with_call)
+    options = user.build("1.0.0", "bank", pay=3)
     slice_jar(user.folder / "pay-1.0.0.jar", artifact("pay"), calls=["org.example:cart:^1.0.0"])
     user.run(deploy, **options)
     message = user.refusal(blueprint, id="org.example:shop", state="absent")
     (first,) = re.findall(r"needed by (\S+)\. Delete that first", message)
     for name in (first, "org.example:shop"):
         user.run(blueprint, id=name, state="absent")
-    assert user.wanted() == {}
+    assert user.cluster.wanted() == {}
 
 
 # --- migrations
@@ -234,7 +222,7 @@ def test_a_failed_migration_runs_again(user):
 
 @pytest.mark.parametrize("refused", ["timeout", "next_deployment", "retry"])
 def test_a_migration_that_hangs_is_cancelled_and_runs_once(user, refused):
-    user.switch(locked_table=True)
+    user.switch(stuck_migration=True)
     options = user.with_migration("1.1.0", "V001__a.sql")
     message = user.refusal(deploy, **options)
     if refused == "next_deployment":
@@ -242,12 +230,12 @@ def test_a_migration_that_hangs_is_cancelled_and_runs_once(user, refused):
     elif refused == "retry":
         message = user.refusal(application, retry="database")
     assert "pg_cancel_backend" in message and "baseline" not in message
-    user.switch(bad_migration="V001", locked_table=False)  # the statement is cancelled
-    user.cluster.wait(lambda: "FAILED" in str(user.cluster.get("n1", "/api/schema/status")), "it")
+    user.switch(bad_migration="V001", stuck_migration=False)  # the statement is cancelled
+    user.cluster.until(lambda: "FAILED" in str(user.cluster.get("n1", "/schema/status")))
     user.switch(bad_migration="")
     user.follow(message, application)
     assert "is deployed" in user.run(deploy, **options)["msg"]
-    assert user.cluster.nodes["n1"].store.get("database/database")["ran"] == ["V001__a.sql"]
+    assert user.cluster.running["n1"].state.databases["database"]["ran"] == ["V001__a.sql"]
 
 
 # --- save_state and restore_state
@@ -255,10 +243,9 @@ def test_a_migration_that_hangs_is_cancelled_and_runs_once(user, refused):
 
 def with_two_losses(user):
     """Another tool has applied a blueprint, and set a value that the API hides."""
-    user.cluster.post("n1", "/api/blueprint", routed.blueprint("shop", cart=1))
-    user.cluster.request("DELETE", "n1", f"/api/config/{note_of(artifact('shop'))}")
-    user.cluster.post("n1", "/api/config", {"key": "my.password", "value": "word"})
-    user.cluster.wait_for_quiet()
+    user.cluster.apply(blueprint_text(cart=3))
+    user.cluster.request("n1", "DELETE", f"/api/v1/config/{note_of(artifact('shop'))}")
+    user.cluster.request("n1", "POST", "/api/v1/config", {"key": "my.password", "value": "word"})
     return {"state": "saved", "path": str(user.folder / "saved")}
 
 
@@ -273,11 +260,10 @@ def test_what_the_api_hides_is_given_by_the_user(user):
     assert "in aether_blueprint_files" in message
     assert "in aether_overrides" in message
     given = {"overrides": {"my.password": "word"}}
-    file = user.build("1.0.0", cart=1)["src"]
+    file = user.build("1.0.0", cart=3)["src"]
     user.run(state, **options, **given, blueprint_files=[file])
 
-    user.cluster.request("DELETE", "n1", "/api/config/my.password")
-    user.cluster.wait_for_quiet()
+    user.cluster.request("n1", "DELETE", "/api/v1/config/my.password")
     assert "in aether_overrides" in user.refusal(state, path=options["path"])
     assert user.run(state, path=options["path"], **given)["changed"]
 
@@ -285,15 +271,15 @@ def test_what_the_api_hides_is_given_by_the_user(user):
 def test_a_newer_version_is_overwritten_on_request(user):
     path = str(user.folder / "saved")
     user.run(state, state="saved", path=path)
-    user.run(deploy, **user.build("1.1.0", cart=2))
+    user.run(deploy, **user.build("1.1.0", cart=3))
     assert "Give a new directory" in user.refusal(state, state="saved", path=path)
     assert user.run(state, state="saved", path=f"{path}-2")["changed"]
     user.insist(state, path=path)
-    assert user.wanted() == {CART: 2}
+    assert user.cluster.wanted() == {CART: 3}
 
 
 def test_the_predictions_of_a_switchover_share_one_override():
     """Its plan yields them one by one."""
-    findings = (Finding(code, "A sentence.") for code in ("no_routes", "scheduled_task"))
+    findings = (Finding(code, "A sentence.") for code in ("no_routes", "no_section"))
     refusals, _warnings = refusals_and_warnings(findings, allowed=())
-    assert [r.option for r in refusals] == ["aether_deploy_allow=no_routes,scheduled_task"] * 2
+    assert [r.option for r in refusals] == ["aether_deploy_allow=no_routes,no_section"] * 2

@@ -2,793 +2,527 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Blueprints and counts against a simulated cluster: applied, refused, rejected without a word, failed, overruled, put back."""
+"""Blueprints and counts on simulated members: applied, refused, rejected, failed, rolled back."""
 
 from __future__ import annotations
 
 import json
-import os
-import stat
-import subprocess
+import shlex
 import subprocess
 import sys
-import threading
 import time
-import zipfile
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 import yaml
-from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import races
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import runbook_program
-from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.reading import known
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import executor, follow, rollback
-from support.clusters.fakes import run
-from simnode.api import Api, Failure
-from simnode.testing import SimCluster
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact as artifact_module
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint, executor, follow, rollback
+from ansible_collections.pragmatica.aether.plugins.modules import aether_artifact, aether_blueprint
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import node_secrets
+from simrc4 import targets, world
+from support.clusters.rc4_members import FiveMembers, Members, artifact, codes
+from support.files.slice_jars import slice_jar
 
-ID, OTHER = "org.example:all:1.0.0", "org.example:other:1.0.0"
-CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
+ID, OTHER = artifact("all"), artifact("other")
+CART, SHOP, PAY = artifact("cart"), artifact("shop"), artifact("pay")
+NEW_CART = artifact("cart", "2.0.0")
+QUICK = {"timeout": 10.0, "stable_for": 0.0}
+
+
+@pytest.fixture(autouse=True)
+def quick_blueprints(quick_retries, monkeypatch):
+    monkeypatch.setattr(follow, "NOT_TAKEN_AFTER", 0.5)
+    monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
+    monkeypatch.setattr(follow, "OVERRULED_AFTER", 0.1)
+    monkeypatch.setattr(executor, "LAGGING", 0.3)
+
+
+@pytest.fixture
+def empty(tmp_path):
+    """Five members, whose hosts have the JARs."""
+    with FiveMembers(tmp_path).start_all() as members:
+        members.provide(CART, SHOP, PAY, NEW_CART)
+        yield members
+
+
+@pytest.fixture
+def cluster(empty):
+    """They run three instances of cart."""
+    empty.apply(toml(cart=(3, 2)))
+    return empty
 
 
 def entries(**counts):
     """``cart=(3, 2)``: three wanted, at least two."""
-    return [{"artifact": "org.example:%s:1.0.0" % n, "instances": c, "min_available": m} for n, (c, m) in counts.items()]
+    return [
+        {"artifact": artifact(name), "instances": count, "min_available": minimum}
+        for name, (count, minimum) in counts.items()
+    ]
 
 
 def toml(identity=ID, **counts):
-    lines = ['id = "%s"' % identity]
-    for entry in entries(**counts):
-        lines += ["[[slices]]", 'artifact = "%s"' % entry["artifact"], "instances = %d" % entry["instances"], "minAvailable = %d" % entry["min_available"]]
-    return "\n".join(lines) + "\n"
+    text = f'id = "{identity}"\n'
+    for name, (count, minimum) in counts.items():
+        text += f'[[slices]]\nartifact = "{artifact(name)}"\n'
+        text += f"instances = {count}\nminAvailable = {minimum}\n"
+    return text
 
 
-def shown(cluster, node="n1"):
-    """artifact -> (wanted, node -> state) in the view of ``node``."""
-    return {s["artifact"]: (s["targetInstances"], {i["nodeId"]: i["state"] for i in s.get("instances", [])}) for s in cluster.get(node, "/api/slices").get("slices", [])}
+def applied(cluster, **options):
+    return cluster.task(blueprint, **{**QUICK, **options})
 
 
-def count(cluster, artifact=CART, node="n1"):
-    return shown(cluster, node).get(artifact, (0, {}))[0]
+def failure(cluster, **options):
+    return cluster.refusal(blueprint, **{**QUICK, **options})
 
 
-def ids(cluster, node="n1"):
-    return [b["id"] for b in cluster.get(node, "/api/blueprints").get("blueprints", [])]
+def paths(result):
+    return [action["path"].removeprefix("/api/v1") for action in result["actions"]]
 
 
-def settled(cluster, node="n1"):
-    return all(len(hosts) == wanted and set(hosts.values()) == {"ACTIVE"} for wanted, hosts in shown(cluster, node).values())
+def listed_slices(cluster):
+    return [entry["artifact"] for entry in cluster.get("n1", f"/blueprints/{ID}")["slices"]]
 
 
-@pytest.fixture(scope="module")
-def started():
-    """One cluster for every test that leaves its members as they were."""
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        yield cluster
+def around(monkeypatch, method, before=lambda: None, after=lambda: None):
+    """Let something happen around a write of the executor."""
+    original = getattr(executor.Executor, method)
+
+    def write(*arguments):
+        before()
+        original(*arguments)
+        after()
+
+    monkeypatch.setattr(executor.Executor, method, write)
 
 
-@pytest.fixture(autouse=True)
-def quick_blueprints(quick, monkeypatch):
-    monkeypatch.setattr(executor, "SOON", 0.1)
-    monkeypatch.setattr(follow, "NOT_TAKEN_AFTER", 0.5)
-    monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
-    monkeypatch.setattr(follow, "OVERRULED_AFTER", 0.1)
-    monkeypatch.setattr(races, "MISSING_AFTER", 0.3)
-    monkeypatch.setattr(executor, "LAGGING", 0.3)
-    monkeypatch.setattr(runbook_program, "SHOWS_AFTER", 0.5)
-    monkeypatch.setattr(rollback, "RESTORED_WITHIN", 10.0)
-    monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
+# --- what works
 
 
-@pytest.fixture
-def three(started):
-    """Three members without blueprints, and no switch set."""
-    neutral = {"reject_blueprint": False, "slice_fail": "", "slice_retry": "", "slice_delay": 0, "error_but_applied": False, "hang_writes": "", "missing_artifact": ""}
-    for node in started.ids:
-        started.set(node, **neutral)
-    for identity in ids(started):
-        started.request("DELETE", "n1", "/api/blueprint/" + identity)
-    started.wait(lambda: not any(shown(started, n) or ids(started, n) for n in started.ids), "an empty cluster")
-    # The leader takes an instance that still runs for one of the next blueprint, which then never starts.
-    started.wait(lambda: not any([*node.store.items("instance/")] for node in started.nodes.values()), "no instances")
-    yield started
-
-
-@pytest.fixture
-def own():
-    """A cluster of its own, for tests that lose members."""
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        yield cluster
-
-
-def given(cluster, **counts):
-    assert cluster.request("POST", "n1", "/api/blueprint", toml(**counts))[0] == 200
-    cluster.wait(lambda: all(len(shown(cluster, n)) == len(counts) and settled(cluster, n) for n in cluster.ids), "slices")
-    # Until then a slice that fails would cost the whole blueprint.
-    cluster.wait(lambda: ID not in cluster.nodes["n1"].duties.slices.failing._starting, "the leader to know")
-
-
-def applied(cluster, check_mode=False, progress=None, **options):
-    return run(blueprint, cluster, check_mode=check_mode, progress=progress, **dict({"timeout": 10.0, "stable_for": 0.04}, **options))
-
-
-def refused(cluster, **options):
-    with pytest.raises(AetherError) as caught:
-        applied(cluster, **options)
-    return caught.value
-
-
-# --- what works ------------------------------------------------------------------------------------------------------------
-
-
-@pytest.mark.lengthy
-def test_from_nothing_twice_changed_and_away(three):
+def test_a_blueprint_is_applied_once_and_deleted_once(empty):
+    text = toml(cart=(3, 2), shop=(4, 2))
+    plan = applied(empty, check_mode=True, content=text)
+    assert plan["changed"] and "would be applied" in plan["msg"]
+    assert [action["sent"] for action in plan["actions"]] == [False]
+    empty.switch_all(slice_delay=30)  # so that there is something to wait for
     lines = []
-    plan = applied(three, check_mode=True, content=toml(cart=(2, 1), shop=(3, 2)))
-    assert plan["changed"] and [a["sent"] for a in plan["actions"]] == [False, False] and ids(three) == []
-    for node in three.ids:
-        three.set(node, slice_delay=30)  # so that there is something to wait for
-    done = applied(three, content=toml(cart=(2, 1), shop=(3, 2)), progress=lines.append)
-    assert done["changed"] and done["diff"] == plan["diff"] and "is applied" in done["msg"] and "would be applied" in plan["msg"]
-    assert done["diff"]["after"]["slices"][0] == {"artifact": CART, "instances": 2, "minAvailable": 1} and done["diff"]["before"]["slices"] == []
-    assert all(settled(three, n) and count(three, SHOP, n) == 3 for n in three.ids) and sorted(done["instances"][SHOP].values()) == ["ACTIVE"] * 3
-    assert any("of 5 instances run. Waiting for" in line for line in lines), lines
-    again = applied(three, id=ID, slices=entries(shop=(3, 2), cart=(2, 1)))
-    assert not again["changed"] and again["actions"] == [] and again["diff"]["before"] == again["diff"]["after"] and "Nothing differs" in again["msg"]
-    gone = applied(three, id=ID, state="absent")
-    assert gone["changed"] and gone["blueprint"]["state"] == "absent" and ids(three) == [] and shown(three) == {}
-    assert not applied(three, id=ID, state="absent")["changed"]
+    done = applied(empty, content=text, progress=lines.append)
+    assert done["changed"] and "is applied" in done["msg"] and done["diff"] == plan["diff"]
+    assert done["diff"]["before"]["slices"] == []
+    assert done["diff"]["after"]["slices"][0] == {"artifact": CART, "instances": 3, "minAvailable": 2}
+    assert empty.active() == {CART: 3, SHOP: 4}
+    assert list(done["instances"][SHOP].values()) == ["ACTIVE"] * 4
+    assert any("of 7 instances run. Waiting for" in line for line in lines), lines
+
+    again = applied(empty, id=ID, slices=entries(shop=(4, 2), cart=(3, 2)))
+    assert not again["changed"] and "Nothing differs" in again["msg"]
+    assert again["diff"]["before"] == again["diff"]["after"]
+    gone = applied(empty, id=ID, state="absent")
+    assert gone["changed"] and gone["blueprint"]["state"] == "absent"
+    assert (empty.blueprints(), empty.active()) == ([], {})
+    assert not applied(empty, id=ID, state="absent")["changed"]
 
 
 @pytest.mark.lengthy
-def test_a_count_goes_up_and_down_and_the_blueprint_brings_it_back(three):
-    given(three, cart=(2, 1))
-    for wanted, told in ((3, "2 -> 3"), (1, "3 -> 1")):
-        plan = applied(three, check_mode=True, artifact=CART, instances=wanted)
-        done = applied(three, artifact=CART, instances=wanted)
-        assert done["changed"] and told in done["msg"] and done["diff"] == plan["diff"] and [a["path"] for a in done["actions"]] == ["/api/scale"]
-        assert all(count(three, CART, n) == wanted and settled(three, n) for n in three.ids)
-        assert not applied(three, artifact=CART, instances=wanted)["changed"]
-    back = applied(three, content=toml(cart=(2, 1)))
-    assert back["changed"] and back["blueprint"]["changes"] == ["%s: 1 -> 2" % CART] and count(three) == 2
+def test_a_count_goes_up_and_down_and_the_blueprint_brings_it_back(cluster):
+    for wanted, said in ((5, "3 -> 5"), (4, "5 -> 4")):
+        plan = applied(cluster, check_mode=True, artifact=CART, instances=wanted)
+        done = applied(cluster, artifact=CART, instances=wanted)
+        assert said in done["msg"] and done["diff"] == plan["diff"]
+        assert paths(done) == ["/scale"] and cluster.active() == {CART: wanted}
+        assert not applied(cluster, artifact=CART, instances=wanted)["changed"]
+    back = applied(cluster, content=toml(cart=(3, 2)))
+    assert back["blueprint"]["changes"] == [f"{CART}: 4 -> 3"]
+    assert cluster.active() == {CART: 3}
 
 
-def test_a_file_and_its_minimum(three, tmp_path):
-    given(three, cart=(2, 1))
+def test_a_file_and_its_minimum(cluster, tmp_path):
     path = tmp_path / "all.toml"
-    path.write_text(toml(cart=(2, 2)), encoding="utf-8")
-    assert applied(three, src=str(path))["blueprint"]["changes"] == ["%s: 2, with the minimum 2 of the blueprint" % CART]
-    assert not applied(three, src=str(path))["changed"]
-    assert "cannot be read" in refused(three, src=str(tmp_path / "none.toml")).message
+    path.write_text(toml(cart=(3, 3)), encoding="utf-8")
+    changes = applied(cluster, src=str(path))["blueprint"]["changes"]
+    assert changes == [f"{CART}: 3, with the minimum 3 of the blueprint"]
+    assert not applied(cluster, src=str(path))["changed"]
+    assert "cannot be read" in failure(cluster, src=str(tmp_path / "none.toml")).message
 
 
-def test_what_is_on_its_way_is_waited_for_and_counts_as_no_change(three):
-    given(three, cart=(1, 1))
-    three.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
-    three.wait(lambda: all(count(three, CART, n) == 3 for n in three.ids), "the count")
-    result = applied(three, artifact=CART, instances=3)
-    assert not result["changed"] and settled(three)
+def test_what_is_on_its_way_is_waited_for_and_counts_as_no_change(cluster):
+    cluster.switch_all(slice_delay=30)
+    cluster.request("n1", "POST", "/api/v1/scale", {"artifact": CART, "instances": 5})
+    assert not applied(cluster, artifact=CART, instances=5)["changed"]
+    assert cluster.active() == {CART: 5}
 
 
-def test_unchanged_is_one_round_of_reads(three, monkeypatch):
-    given(three, cart=(2, 2))
-    asked = []
-    original = session.Session.__init__
-
-    def counting(self, *arguments, **options):
-        original(self, *arguments, **options)
-        exchange = self.client.probe
-        self.client.probe = lambda endpoint, method, path, *more, **options: (asked.append((endpoint.url, method, path)), exchange(endpoint, method, path, *more, **options))[1]
-
-    monkeypatch.setattr(session.Session, "__init__", counting)
-    assert not applied(three, content=toml(cart=(2, 2)))["changed"]
-    repeated = [path for url, method, path in asked if asked.count((url, method, path)) > 1]
-    assert repeated == ["/api/config/overrides"] * 2  # the kept file, and the extra instances
-    assert {method for _, method, _ in asked} == {"GET"}
+def test_an_unchanged_blueprint_takes_one_look_and_no_write(cluster, monkeypatch):
+    observe = session.Session.observe
+    looks = []
+    monkeypatch.setattr(session.Session, "observe", lambda own: looks.append(1) or observe(own))
+    assert not applied(cluster, content=toml(cart=(3, 2)))["changed"]
+    assert (len(looks), cluster.writes) == (1, [])
 
 
-# --- what is refused ---------------------------------------------------------------------------------------------------------
-
-
-def test_all_that_is_wrong_with_the_input_at_once_and_nobody_is_asked():
-    class Nobody:
-        def endpoint_list(self, ids):
-            return ["n1=http://127.0.0.1:1"]
-
-    error = refused(Nobody(), id="shop", slices=[{"artifact": "x", "instances": 0, "min_available": None}])
-    assert error.kind == "bad_input" and len(error.data["findings"]) == 3
-
-
-def test_refusals_read_the_same_in_check_mode_and_touch_nothing(three):
-    given(three, cart=(2, 1), shop=(3, 2))
-    newer = {"artifact": "org.example:cart:2.0.0", "instances": 2, "min_available": 1}
-    for options, code in (
-        ({"artifact": CART, "instances": 5}, "unplaceable"), ({"artifact": SHOP, "instances": 1}, "below_minimum"), ({"artifact": "org.example:cart:2.0.0", "instances": 2}, "unknown_version"),
-        ({"artifact": "org.example:none:1.0.0", "instances": 2}, "unknown_slice"), ({"id": OTHER, "slices": entries(cart=(1, 1))}, "owned"), ({"id": ID, "slices": entries(cart=(2, 1))}, "dropped"),
-        ({"id": ID, "slices": entries(cart=(2, 1)), "prune": True}, "downtime"), ({"id": ID, "slices": [*entries(shop=(3, 2)), newer]}, "swap"),
-    ):
-        real, told = refused(three, **options), refused(three, check_mode=True, **options)
-        assert real.kind == "refused" and [r["code"] for r in real.data["refusals"]] == [code] and real.message == told.message
-        assert real.data["result"]["actions"] == []
-    assert shown(three)[CART][0] == 2 and ids(three) == [ID]
-
-
-def test_a_key_that_may_too_little_is_refused_before_anything_is_touched():
-    """Scaling takes the role OPERATOR, whole blueprints take ADMIN (docs/product.md 7)."""
-    keys = {"reading-key-000000": "VIEWER", "drain-key-00000000": "OPERATOR", "admin-key-00000000": "ADMIN"}
-    with SimCluster(3, api_keys=keys) as cluster:
-        cluster.key = "admin-key-00000000"
-        cluster.start_all()
-        scaling, another = {"artifact": CART, "instances": 3}, {"content": toml(cart=(2, 1), shop=(1, 1))}
-        assert applied(cluster, api_key="admin-key-00000000", content=toml(cart=(2, 1)))["changed"]
-        before = {n: node.store.entries.copy() for n, node in cluster.nodes.items()}
-        for key, request, role in (
-            ("reading-key-000000", scaling, "OPERATOR"), ("reading-key-000000", another, "ADMIN"), ("drain-key-00000000", another, "ADMIN"),
-            ("drain-key-00000000", {"state": "absent", "id": ID}, "ADMIN"),
-        ):
-            for check_mode in (True, False):
-                error = refused(cluster, api_key=key, check_mode=check_mode, **request)
-                assert error.kind == "refused" and [r["code"] for r in error.data["refusals"]] == ["key"] and "the role %s: n" % role in error.message, error.message
-        assert not applied(cluster, api_key="reading-key-000000", content=toml(cart=(2, 1)))["changed"]  # where nothing differs nothing is asked for
-        assert {n: node.store.entries for n, node in cluster.nodes.items()} == before
-        assert applied(cluster, api_key="drain-key-00000000", **scaling)["changed"]
-        assert applied(cluster, api_key="drain-key-00000000", content=toml(cart=(2, 2)))["changed"] and count(cluster) == 2
-        assert applied(cluster, api_key="admin-key-00000000", state="absent", id=ID)["changed"]
-
-
-@pytest.mark.lengthy
-def test_what_is_allowed_is_done(three):
-    given(three, cart=(2, 1), shop=(3, 2))
-    wide = applied(three, artifact=CART, instances=5, allow_unplaceable=True)
-    assert wide["changed"] and len(wide["instances"][CART]) == 3 and any("increase slice capacity" in w for w in wide["remarks"])
-    applied(three, artifact=CART, instances=2)
-    two = "org.example:cart:2.0.0"
-    swapped = applied(three, id=ID, slices=entries(shop=(3, 2)) + [{"artifact": two, "instances": 2, "min_available": 1}], allow_swap=True)
-    assert swapped["changed"] and CART not in shown(three) and count(three, two) == 2
-    pruned = applied(three, id=ID, slices=entries(shop=(3, 2)), prune=True, allow_downtime=True)
-    assert [a["method"] for a in pruned["actions"]] == ["DELETE", "POST", "POST"] and list(shown(three)) == [SHOP] and settled(three)
-    assert not applied(three, id=ID, slices=entries(shop=(3, 2)), prune=True)["changed"]
-
-
-def test_an_artifact_that_cannot_be_resolved_is_said_by_the_member(three):
-    for node in three.ids:
-        three.set(node, missing_artifact="cart")
-    error = refused(three, content=toml(cart=(2, 1)))
-    assert error.kind == "write_failed" and "Artifact not found" in error.message and "aether_repositories: [builtin, local]" in error.message and ids(three) == []
-
-
-def test_a_member_is_asked_as_well_and_what_it_says_is_a_refusal_in_check_mode_too(three, monkeypatch):
-    monkeypatch.setattr(v1, "validate", lambda asker, endpoint, text: (["No room for %s." % text.split('"')[1]], ["It is big."]))
-    for check_mode in (True, False):
-        error = refused(three, check_mode=check_mode, content=toml(cart=(2, 1)))
-        assert [r["code"] for r in error.data["refusals"]] == ["invalid"] and "No room for %s." % ID in error.message and "It is big." in error.data["result"]["remarks"] and ids(three) == []
-    error = refused(three, content=toml(cart=(2, 1)), validate_only=True)
-    assert error.kind == "bad_input" and error.data["findings"][0].endswith("No room for %s." % ID)
-
-
-def test_the_members_own_word_on_a_blueprint_is_asked_without_a_write(three):
-    asker = Client([Endpoint(three.endpoints["n1"])], allow_writes=False)
-    assert v1.validate(asker, asker.endpoints[0], toml(cart=(2, 1))) == ([], [])
-    assert "minAvailable must be" in v1.validate(asker, asker.endpoints[0], toml(cart=(2, 3)))[0][0]
-    asker.close()
-
-
-def test_check_mode_says_what_only_the_attempt_will_tell(three):
-    plan = applied(three, check_mode=True, content=toml(cart=(2, 1)))
-    assert len(plan["remarks"]) == 1 and "The JAR of %s is neither on the hosts" % CART in plan["msg"]
-    assert applied(three, content=toml(cart=(2, 1)))["remarks"] == []
-
-
-def test_it_is_true_for_as_long_as_asked(three):
-    given(three, cart=(1, 1))
-    done = applied(three, artifact=CART, instances=2, stable_for=0.5)
+def test_a_change_is_true_for_as_long_as_asked(cluster):
+    done = applied(cluster, artifact=CART, instances=4, stable_for=0.5)
     assert done["waited"]["seconds"] >= done["true_after"] + 0.45
 
 
+@pytest.mark.lengthy
+def test_what_is_not_about_slices_is_changed_too(cluster):
+    whole = toml(cart=(3, 2)) + '\n[deployment]\nstrategy = "canary"\n'
+    assert "other settings than slices" in applied(cluster, content=whole)["msg"]
+    assert not applied(cluster, content=whole)["changed"]
+    assert applied(cluster, content=whole.replace("canary", "rolling"))["changed"]
+    assert applied(cluster, content=toml(cart=(3, 2)))["changed"]
+    assert not applied(cluster, content=toml(cart=(3, 2)))["changed"]
+
+
+def test_check_mode_shows_a_deletion(cluster):
+    result = applied(cluster, content=toml(cart=(3, 2)), state="absent", check_mode=True)
+    assert result["blueprint"]["state"] == "absent" and result["diff"]["after"] == {"slices": []}
+
+
 def test_validating_sends_nothing(three):
-    assert not applied(three, content=toml(cart=(9, 1)), validate_only=True, check_mode=True)["changed"] and ids(three) == []
+    assert not applied(three, content=toml(cart=(9, 2)), validate_only=True)["changed"]
     assert "are valid" in applied(three, artifact=CART, instances=9, validate_only=True)["msg"]
+    assert three.writes == []
 
 
-def test_nothing_is_written_while_a_node_starts_or_without_a_majority(own):
-    given(own, cart=(2, 1))
-    own.stop("n3")
-    own.start("n3", never_ready=True)
-    own.wait(lambda: own.request("GET", "n3", "/health/ready")[0] == 503, "n3 to start")
-    error = refused(own, artifact=CART, instances=1)
-    assert [r["code"] for r in error.data["refusals"]] == ["starting"] and "allow_starting: true" in error.message and count(own) == 2
-    own.kill("n3")
-    own.kill("n2")
-    assert refused(own, artifact=CART, instances=1).kind in ("refused", "no_member_answers")
+# --- what is refused
 
 
-# --- what goes wrong -----------------------------------------------------------------------------------------------------------
+def test_all_that_is_wrong_with_the_input_is_said_at_once(three):
+    error = failure(three, id="shop", slices=[{"artifact": "x", "instances": 0}])
+    assert error.kind == "bad_input" and len(error.data["findings"]) == 3
 
 
-def test_what_is_rejected_is_deleted_when_the_deadline_is_short_and_when_the_answer_was_an_error(three):
-    for node in three.ids:
-        three.set(node, reject_blueprint=True)
-    assert refused(three, content=toml(cart=(2, 1)), timeout=0.1).kind == "rejected" and ids(three) == []
-    for node in three.ids:
-        three.set(node, error_but_applied=True)
-    error = refused(three, content=toml(cart=(2, 1)))
-    assert error.kind == "rejected" and len([a for a in error.data["result"]["actions"] if a["path"] == "/api/blueprint"]) == 1 and ids(three) == []
+def test_refusals_read_the_same_in_check_mode_and_touch_nothing(empty):
+    empty.apply(toml(cart=(3, 2), shop=(4, 4)))
+    newer = {"artifact": NEW_CART, "instances": 3}
+    for code, options in {
+        "unplaceable": {"artifact": CART, "instances": 6},
+        "below_minimum": {"artifact": SHOP, "instances": 3},
+        "few_instances": {"artifact": CART, "instances": 2},
+        "unknown_version": {"artifact": NEW_CART, "instances": 3},
+        "unknown_slice": {"artifact": PAY, "instances": 3},
+        "owned": {"id": OTHER, "slices": entries(cart=(3, 2))},
+        "dropped": {"id": ID, "slices": entries(cart=(3, 2))},
+        "downtime": {"id": ID, "slices": entries(cart=(3, 2)), "prune": True},
+        "swap": {"id": ID, "slices": [*entries(shop=(4, 4)), newer]},
+        "no_artifact": {"id": OTHER, "slices": entries(unbuilt=(3, 2))},
+    }.items():
+        real = failure(empty, **options)
+        assert codes(real) == [code] and real.data["result"]["actions"] == []
+        assert failure(empty, check_mode=True, **options).message == real.message
+
+
+def test_a_key_with_too_low_a_role_is_refused_before_anything_is_touched(tmp_path):
+    """Scaling takes the role OPERATOR, whole blueprints take ADMIN."""
+    keys = {role: f"key-of-the-{role}" for role in ("VIEWER", "OPERATOR", "ADMIN")}
+    lines = node_secrets("", [{"key": k, "name": r.lower(), "role": r} for r, k in keys.items()])
+    scaling = {"artifact": CART, "instances": 4}
+    another = {"content": toml(cart=(3, 2), shop=(3, 2))}
+    deletion = {"id": ID, "state": "absent"}
+    with FiveMembers(tmp_path, "") as cluster:
+        cluster.environ = dict(line.split("=") for line in shlex.split(lines))
+        cluster.start_all().provide(CART, SHOP)
+        cluster.apply(toml(cart=(3, 2)))
+        for role, request, needed in (
+            ("VIEWER", scaling, "OPERATOR"),
+            ("OPERATOR", another, "ADMIN"),
+            ("OPERATOR", deletion, "ADMIN"),
+        ):
+            for check_mode in (True, False):
+                error = failure(cluster, api_key=keys[role], check_mode=check_mode, **request)
+                assert "key" in codes(error) and f"the role {needed}" in error.message
+        assert not applied(cluster, api_key=keys["VIEWER"], artifact=CART, instances=3)["changed"]
+        assert applied(cluster, api_key=keys["OPERATOR"], **scaling)["changed"]
+        assert applied(cluster, api_key=keys["ADMIN"], **deletion)["changed"]
 
 
 @pytest.mark.lengthy
-def test_a_slow_cluster_has_rejected_nothing(three, monkeypatch):
+def test_what_is_allowed_is_done(empty):
+    empty.apply(toml(cart=(3, 2), shop=(3, 2)))
+    wide = applied(empty, artifact=CART, instances=6, allow_unplaceable=True)
+    assert len(wide["instances"][CART]) == 5 and "increase slice capacity" in wide["remarks"][0]
+    newer = [*entries(shop=(3, 2)), {"artifact": NEW_CART, "instances": 3}]
+    applied(empty, id=ID, slices=newer, allow_swap=True)
+    assert empty.active() == {SHOP: 3, NEW_CART: 3}
+    fewer = {"id": ID, "slices": entries(shop=(3, 2)), "prune": True}
+    pruned = applied(empty, allow_downtime=True, **fewer)
+    assert [action["method"] for action in pruned["actions"]] == ["DELETE", "POST"]
+    assert empty.active() == {SHOP: 3}
+    assert not applied(empty, **fewer)["changed"]
+
+
+def test_what_a_member_objects_to_is_a_refusal_in_check_mode_too(three, monkeypatch):
+    monkeypatch.setattr(API, "validate", lambda *_asked: (["No room."], ["It is big."]))
+    for check_mode in (True, False):
+        error = failure(three, check_mode=check_mode, content=toml(cart=(3, 2)))
+        assert codes(error) == ["invalid"] and "No room." in error.message
+        assert "It is big." in error.data["result"]["remarks"]
+    error = failure(three, content=toml(cart=(3, 2)), validate_only=True)
+    assert error.kind == "bad_input" and error.data["findings"][0].endswith("No room.")
+
+
+def test_a_jar_that_the_task_cannot_see_is_left_to_the_members(tmp_path):
+    with Members(tmp_path).start_all() as cluster:
+        cluster.hosts = None
+        plan = applied(cluster, check_mode=True, content=toml(cart=(3, 2)))
+        assert f"The JAR of {CART} is neither on the hosts" in plan["msg"]
+        error = failure(cluster, content=toml(cart=(3, 2)))
+        assert error.kind == "write_failed" and "Artifact not found" in error.message
+        assert "aether_repositories: [builtin, local]" in error.message
+
+
+def test_nothing_is_written_while_a_node_starts_or_without_a_majority(cluster):
+    cluster.stop("n5")
+    cluster.start_node("n5", "n5-2", never_ready=True)
+    cluster.advance(10)
+    error = failure(cluster, artifact=CART, instances=4)
+    assert codes(error) == ["starting"] and "allow_starting: true" in error.message
+    cluster.kill("n3", "n4", "n5")
+    assert failure(cluster, artifact=CART, instances=4).kind in ("refused", "no_member_answers")
+    assert cluster.writes == []
+
+
+# --- what goes wrong
+
+
+@pytest.mark.lengthy
+@pytest.mark.parametrize("fault", [None, "error_after"])
+def test_a_rejected_blueprint_is_deleted_also_after_a_short_deadline(empty, monkeypatch, fault):
+    monkeypatch.setattr(targets, "_declare", lambda *_blueprint: None)
+    empty.write_faults = dict.fromkeys(empty.ids, fault)
+    error = failure(empty, content=toml(cart=(3, 2)), timeout=0.1)
+    assert error.kind == "rejected" and empty.blueprints() == []
+    assert paths(error.data["result"]).count("/blueprints") == 1
+
+
+@pytest.mark.lengthy
+def test_a_rejected_change_brings_the_previous_blueprint_and_count_back(cluster, monkeypatch):
+    def declare_one_slice(node, identity, slices):
+        if len(slices) == 1:
+            declare(node, identity, slices)
+
+    declare = targets._declare
+    monkeypatch.setattr(targets, "_declare", declare_one_slice)
+    cluster.scale(CART, 4)
+    error = failure(cluster, content=toml(cart=(3, 2), shop=(3, 2)))
+    assert error.kind == "rejected" and error.data["rolled_back"]
+    assert cluster.active() == {CART: 4} and listed_slices(cluster) == [CART]
+
+
+@pytest.mark.lengthy
+def test_a_slow_cluster_has_rejected_nothing(empty, monkeypatch):
     """Its members show the blueprint only after the deadline."""
     ends = time.monotonic() + 1.5
     monkeypatch.setattr(follow, "NOT_TAKEN_AFTER", 5.0)
     monkeypatch.setattr(follow, "shows", lambda *_asked: time.monotonic() > ends)
-    monkeypatch.setattr(executor, "lacking", lambda *_asked: [] if time.monotonic() > ends else ["late"])
-    assert applied(three, content=toml(cart=(2, 1)), timeout=0.1)["changed"] and ids(three) == [ID]
+    monkeypatch.setattr(executor, "lacking", lambda *_asked: ["late"] * (time.monotonic() < ends))
+    assert applied(empty, content=toml(cart=(3, 2)), timeout=0.1)["changed"]
+    assert empty.blueprints() == [ID]
 
 
-def test_a_member_that_falls_behind_is_waited_for_and_then_named(three, monkeypatch):
-    original = executor.Executor._post
-
-    def behind(run, wanted):
-        original(run, wanted)
-        monkeypatch.setattr(Look, "reliable_ids", ("n1", "n2"))
-
-    monkeypatch.setattr(executor.Executor, "_post", behind)
-    done = applied(three, content=toml(cart=(2, 1)))
-    assert "n3 is out of sync now" in done["msg"] and done["waited"]["seconds"] > 0.3
-
-
-def test_a_slice_that_another_blueprint_takes_at_the_same_moment(three, monkeypatch):
-    original = executor.Executor._post
-
-    def late(run, wanted):
-        # The other controller is faster, after this one has looked.
-        given(three, cart=(1, 1))
-        original(run, wanted)
-
-    monkeypatch.setattr(executor.Executor, "_post", late)
-    error = refused(three, content=toml(OTHER, cart=(2, 1), shop=(1, 1)))
-    assert error.kind == "overruled" and "another blueprint with this slice" in error.message and error.data["artifact"] == CART
+def test_a_member_that_falls_behind_is_waited_for_and_then_named(empty, monkeypatch):
+    in_sync = empty.ids[:4]
+    around(monkeypatch, "_post", after=lambda: monkeypatch.setattr(Look, "reliable_ids", in_sync))
+    done = applied(empty, content=toml(cart=(3, 2)))
+    assert "n5 is out of sync now" in done["msg"] and done["waited"]["seconds"] > 0.3
 
 
 @pytest.mark.lengthy
-def test_what_is_rejected_of_a_blueprint_that_was_there_puts_the_old_one_back(three):
-    given(three, cart=(2, 1))
-    three.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
-    three.wait(lambda: count(three) == 3 and settled(three), "the count")
-    stop = threading.Event()
-
-    def relent():
-        # Rejects the change and takes what is put back.
-        while not stop.is_set() and len(three.get("n1", "/api/blueprint/" + ID)["slices"]) < 2:
-            time.sleep(0.01)
-        time.sleep(0.1)  # the change is sent twice
-        for node in three.ids:
-            three.set(node, reject_blueprint=False)
-
-    for node in three.ids:
-        three.set(node, reject_blueprint=True)
-    helper = threading.Thread(target=relent, daemon=True)
-    helper.start()
-    error = refused(three, content=toml(cart=(2, 1), shop=(1, 1)))
-    stop.set()
-    helper.join(5)
-    assert error.kind == "rejected" and error.data["rolled_back"] and count(three) == 3 and len(three.get("n1", "/api/blueprint/" + ID)["slices"]) == 1
+def test_a_slice_that_another_blueprint_takes_at_the_same_moment(empty, monkeypatch):
+    around(monkeypatch, "_post", before=lambda: empty.apply(toml(cart=(3, 3))))
+    error = failure(empty, content=toml(OTHER, cart=(4, 2), shop=(3, 2)))
+    assert error.kind == "overruled" and error.data["artifact"] == CART
+    assert "another blueprint with this slice" in error.message
 
 
-@pytest.mark.parametrize("back", [False, True])
-def test_a_failed_instance_ends_the_wait_with_its_reason(three, back):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, slice_fail="cart")
+@pytest.mark.parametrize("rolls_back", [False, True])
+def test_a_failed_instance_ends_the_wait_with_its_reason(cluster, rolls_back):
+    cluster.switch_all(slice_fail="cart")
     start = time.monotonic()
-    error = refused(three, artifact=CART, instances=3, rollback_on_failure=back)
-    assert error.kind == "failed" and "Slice activation failed" in error.message and time.monotonic() - start < 5
-    assert count(three) == (2 if back else 3) and error.data.get("rolled_back", False) is back
-    if back:
-        assert settled(three) and "Restored" in error.message
+    error = failure(cluster, artifact=CART, instances=4, rollback_on_failure=rolls_back)
+    assert error.kind == "failed" and "cannot start (simulated)" in error.message
+    assert time.monotonic() - start < 5
+    assert cluster.wanted() == {CART: 3 if rolls_back else 4}
+    assert error.data.get("rolled_back", False) is rolls_back
+    assert ("Restored" in error.message) is rolls_back
+
+
+def test_an_earlier_failure_does_not_end_the_change_that_fixes_it(cluster):
+    cluster.switch_all(slice_fail="cart")
+    cluster.request("n1", "POST", "/api/v1/scale", {"artifact": CART, "instances": 4})
+    cluster.until(lambda: "FAILED" in str(cluster.get("n1", "/slices")))
+    done = applied(cluster, artifact=CART, instances=3)
+    assert list(done["instances"][CART].values()) == ["ACTIVE"] * 3
 
 
 @pytest.mark.lengthy
-def test_a_blueprint_that_was_deleted_to_be_applied_again_is_put_back_when_that_fails(three):
-    given(three, cart=(2, 1), shop=(1, 1))
-    for node in three.ids:
-        three.set(node, missing_artifact="pay")
-    error = refused(three, id=ID, slices=entries(cart=(2, 1), pay=(1, 1)), prune=True, allow_downtime=True)
-    assert error.kind == "write_failed" and error.data["rolled_back"] and {a: c for a, (c, _) in shown(three).items()} == {CART: 2, SHOP: 1} and settled(three)
-
-
-def test_an_instance_that_had_failed_before_does_not_end_the_change_that_mends_it(three):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, slice_fail="cart")
-    three.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
-    three.wait(lambda: any(e["type"] == "DEPLOYMENT_FAILED" and CART in e["summary"] for e in three.get("n1", "/api/events")[-2:]), "a failed instance")
-    done = applied(three, artifact=CART, instances=2)
-    assert done["changed"] and settled(three) and len(done["instances"][CART]) == 2
+def test_a_blueprint_that_was_deleted_to_be_applied_again_is_restored_when_that_fails(empty):
+    empty.apply(toml(cart=(3, 2), shop=(3, 2)))
+    empty.provide(PAY, resources=[("SqlConnector", "missing")])
+    fewer = entries(cart=(3, 2), pay=(3, 2))
+    error = failure(empty, id=ID, slices=fewer, prune=True, allow_downtime=True)
+    assert error.kind == "write_failed" and error.data["rolled_back"]
+    assert empty.active() == {CART: 3, SHOP: 3}
 
 
 @pytest.mark.lengthy
 @pytest.mark.parametrize("downtime", [False, True])
-def test_a_slice_that_was_added_and_does_not_start_goes_only_with_downtime_and_is_named_without(three, downtime):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, **({"slice_retry": "shop"} if downtime else {"slice_delay": 500}))
-    error = refused(three, content=toml(cart=(2, 1), shop=(1, 1)), rollback_on_failure=True, allow_downtime=downtime, timeout=0.5)
-    assert error.kind == "not_settled" and error.data["rolled_back"] is downtime and count(three) == 2 and len(three.get("n1", "/api/blueprint/" + ID)["slices"]) == 1
-    assert (SHOP in shown(three)) is not downtime and ("%s still runs, without a blueprint" % SHOP in error.message) is not downtime
+def test_an_added_slice_that_does_not_start_goes_only_with_downtime(cluster, monkeypatch, downtime):
+    def start_at_once():
+        cluster.switch_all(slice_delay=0)
+
+    cluster.switch_all(slice_delay=1e6)
+    around(monkeypatch, "_delete", before=start_at_once)
+    options = {"rollback_on_failure": True, "allow_downtime": downtime, "timeout": 0.5}
+    error = failure(cluster, content=toml(cart=(3, 2), shop=(3, 2)), **options)
+    assert error.kind == "not_settled" and error.data["rolled_back"] is downtime
+    assert cluster.active()[CART] == 3 and listed_slices(cluster) == [CART]
+    assert (SHOP in cluster.active()) is not downtime
+    assert (f"{SHOP} still runs, without a blueprint" in error.message) is not downtime
 
 
 @pytest.mark.lengthy
-def test_a_slice_that_cannot_start_does_not_cost_the_others_of_its_blueprint(three):
-    """The blueprint is applied twice, so the product removes none of them."""
-    given(three, cart=(2, 1))
-    applied(three, artifact=CART, instances=3)
-    for node in three.ids:
-        three.set(node, slice_fail="shop")
-    error = refused(three, content=toml(cart=(2, 1), shop=(1, 1)))
-    assert error.kind == "failed" and error.data["rolled_back"] and count(three) == 3 and settled(three) and list(shown(three)) == [CART]
-    assert "%s on n" % SHOP.split(":")[1] in error.message and "IllegalStateException: Slice activation failed" in error.message
-    assert "has removed" not in error.message and "Restored" in error.message
-
-
-def test_the_whole_file_comes_back_when_only_the_cluster_has_it(three):
-    whole = toml(cart=(2, 1)) + '\n[security]\nmode = "open"\n'
-    applied(three, content=whole)
-    for node in three.ids:
-        three.set(node, slice_fail="cart:2")
-    refused(three, content=toml(cart=(2, 1)).replace("cart:1", "cart:2"), allow_swap=True)
-    kept = [json.loads(v) for v in three.get("n1", "/api/config/overrides").values() if "security" in v]
-    assert kept == [whole] and list(shown(three)) == [CART] and settled(three)
+def test_a_slice_that_cannot_start_does_not_cost_the_others_of_its_blueprint(cluster):
+    cluster.scale(CART, 4)
+    cluster.switch_all(slice_fail="shop")
+    error = failure(cluster, content=toml(cart=(3, 2), shop=(3, 2)))
+    assert error.kind == "failed" and error.data["rolled_back"]
+    assert "shop on n" in error.message and "Restored" in error.message
+    assert cluster.active() == {CART: 4}
 
 
 @pytest.mark.lengthy
-def test_what_is_not_about_slices_is_changed_too(three):
-    given(three, cart=(2, 1))
-    whole = toml(cart=(2, 1)) + '\n[deployment]\nstrategy = "canary"\n'
-    assert "other settings than slices" in applied(three, content=whole)["msg"]
-    assert not applied(three, content=whole)["changed"]
-    assert applied(three, content=whole.replace("canary", "rolling"))["changed"]
-    assert applied(three, content=toml(cart=(2, 1)))["changed"]
-    assert not applied(three, content=toml(cart=(2, 1)))["changed"]
+def test_the_whole_file_comes_back_when_only_the_cluster_has_it(empty):
+    whole = toml(cart=(3, 2)) + '\n[security]\nmode = "open"\n'
+    applied(empty, content=whole)
+    empty.switch_all(slice_fail="cart:2")
+    failure(empty, content=toml(cart=(3, 2)).replace(CART, NEW_CART), allow_swap=True)
+    notes = empty.get("n1", "/config/overrides").values()
+    assert [json.loads(note) for note in notes if "security" in note] == [whole]
+    assert empty.active() == {CART: 3}
 
 
-def test_check_mode_shows_a_deletion(three):
-    given(three, cart=(2, 1))
-    result = applied(three, content=toml(cart=(2, 1)), state="absent", check_mode=True)
-    assert result["blueprint"]["state"] == "absent" and result["diff"]["after"] == {"slices": []}
+def test_a_new_blueprint_that_fails_is_taken_back(empty):
+    empty.switch_all(slice_fail="cart")
+    error = failure(empty, content=toml(cart=(3, 2), shop=(3, 2)), rollback_on_failure=True)
+    assert error.kind == "failed" and error.data["rolled_back"] and empty.blueprints() == []
 
 
-@pytest.mark.lengthy
-def test_a_version_that_fails_gives_way_also_if_the_product_leaves_it_there(three):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, slice_fail="cart:2", slice_stays=True)
-    two = [{"artifact": "org.example:cart:2.0.0", "instances": 2, "min_available": 1}]
-    error = refused(three, id=ID, slices=two, allow_swap=True)
-    assert error.data["rolled_back"] and not error.data["removed"]
-    assert list(shown(three)) == [CART] and settled(three)
-
-
-def test_a_new_blueprint_that_fails_is_taken_back(three):
-    for node in three.ids:
-        three.set(node, slice_fail="cart")
-    error = refused(three, content=toml(cart=(1, 1), shop=(1, 1)), rollback_on_failure=True)
-    assert error.kind == "failed" and error.data["rolled_back"] and ids(three) == []
-
-
-@pytest.mark.lengthy
-def test_a_version_that_ran_before_starts_on_every_member(three):
-    given(three, cart=(3, 1))
-    for node in three.ids:
-        three.set(node, phantoms=1)
-    applied(three, id=ID, state="absent")
-    applied(three, content=toml(cart=(3, 1)))
-    assert all(three.get(node, "/api/node/slices").get("slices") for node in three.ids)
-
-
-@pytest.mark.lengthy
-def test_a_former_instance_that_is_only_shown_is_started_again(three):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, slice_fail="cart:2", phantoms=1)
-    error = refused(three, content=toml(cart=(2, 1)).replace("cart:1", "cart:2"), allow_swap=True)
-    assert error.data["rolled_back"], error.message
-    running = [node for node in three.ids if three.get(node, "/api/node/slices").get("slices")]
-    assert running == sorted(shown(three)[CART][1]) and len(running) == 2
-
-
-@pytest.mark.lengthy
-def test_a_new_version_stays_beside_an_old_entry_of_the_former_one(own):
-    given(own, cart=(3, 1))
-    for node in own.ids:
-        own.set(node, phantoms=1)
-    applied(own, content=toml(cart=(3, 1)).replace("cart:1", "cart:2"), allow_swap=True)
-    assert list(shown(own)[CART][1].values()) == ["ACTIVE"]
-    assert list(shown(own)["org.example:cart:2.0.0"][1].values()) == ["ACTIVE"] * 3
-
-
-@pytest.mark.lengthy
-def test_a_slow_instance_is_named_at_the_deadline(three):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, slice_delay=500)
-    error = refused(three, artifact=CART, instances=3, timeout=0.5)
+def test_a_slow_instance_is_named_at_the_deadline(cluster):
+    cluster.switch_all(slice_delay=500)
+    error = failure(cluster, artifact=CART, instances=4, timeout=0.5)
     assert error.kind == "not_settled" and "is ACTIVATING" in error.message and error.data["left"]
 
 
 @pytest.mark.lengthy
-def test_slices_that_stay_when_their_blueprint_is_deleted_end_with_what_may_help(three, monkeypatch):
-    given(three, cart=(2, 1))
+def test_slices_that_stay_after_a_deletion_are_an_error(cluster, monkeypatch):
     monkeypatch.setattr(rollback, "RESTORED_WITHIN", 0.2)
-    monkeypatch.setattr(executor, "lacking", lambda look, plan: ["%s is still there" % CART])
-    error = refused(three, id=ID, state="absent", timeout=0.2)
-    assert error.kind == "not_settled" and "autoscaler" in error.message and "rolled_back" not in error.data
-    given(three, cart=(2, 1))
-    error = refused(three, id=ID, slices=entries(shop=(1, 1)), prune=True, allow_downtime=True, timeout=0.2)
-    assert error.kind == "not_settled" and "autoscaler" in error.message and error.data["rolled_back"] is False and count(three) == 2
+    monkeypatch.setattr(executor, "lacking", lambda *_asked: [f"{CART} is still there"])
+    error = failure(cluster, id=ID, state="absent", timeout=0.2)
+    assert error.kind == "not_settled" and "rolled_back" not in error.data
+    cluster.apply(toml(cart=(3, 2)))
+    fewer = {"id": ID, "slices": entries(shop=(3, 2)), "prune": True, "allow_downtime": True}
+    error = failure(cluster, timeout=0.2, **fewer)
+    assert error.kind == "not_settled" and error.data["rolled_back"] is False
+    assert cluster.wanted() == {CART: 3}
 
 
 @pytest.mark.lengthy
-def test_an_error_that_was_applied_is_no_error_and_is_not_sent_twice(three):
-    given(three, cart=(2, 1))
-    for node in three.ids:
-        three.set(node, error_but_applied=True)
-    done = applied(three, artifact=CART, instances=3)
-    assert done["changed"] and len(done["actions"]) == 1 and count(three) == 3 and settled(three)
-    assert applied(three, content=toml(cart=(1, 1)))["changed"] and count(three) == 1
+@pytest.mark.parametrize("fault", ["error_after", "hang_after"])
+def test_a_write_that_was_made_without_a_good_answer_is_not_sent_twice(empty, fault):
+    empty.write_faults = dict.fromkeys(empty.ids, fault)
+    for options, path, active in (
+        ({"content": toml(cart=(3, 2))}, "/blueprints", {CART: 3}),
+        ({"artifact": CART, "instances": 4}, "/scale", {CART: 4}),
+        ({"id": ID, "state": "absent"}, f"/blueprints/{ID}", {}),
+    ):
+        assert paths(applied(empty, read_timeout=0.3, **options)) == [path]
+        assert empty.active() == active
 
 
 @pytest.mark.lengthy
-@pytest.mark.parametrize("wanted,change", [((2, 2), "the minimum 2"), ((3, 1), "3, with")])
-def test_a_write_that_was_refused_is_not_taken_for_one_that_took_effect(three, monkeypatch, wanted, change):
-    """Neither a minimum nor the count that is kept shows in the wanted counts, which are as they should be."""
-    given(three, cart=(2, 1))
-    if wanted[0] == 3:
-        applied(three, artifact=CART, instances=3)
-    kept = three.get("n1", "/api/blueprint/" + ID)
-
-    async def no(self, changes, timeout=None):
-        raise Failure("Promise timed out after 10000ms")
-
-    with monkeypatch.context() as patch:
-        patch.setattr(Api, "write", no)
-        error = refused(three, content=toml(cart=wanted))
-    assert error.kind == "write_failed" and "Promise timed out" in error.message and three.get("n1", "/api/blueprint/" + ID) == kept
-    assert change in "".join(applied(three, content=toml(cart=wanted))["blueprint"]["changes"])
+@pytest.mark.parametrize(("wanted", "change"), [((3, 3), "the minimum 3"), ((4, 2), "4, with")])
+def test_a_write_that_failed_is_not_taken_for_one_that_took_effect(cluster, wanted, change):
+    """The count is as it should be. Only the minimum differs, or the count in the blueprint."""
+    cluster.scale(CART, wanted[0])
+    cluster.write_faults = dict.fromkeys(cluster.ids, "error")
+    error = failure(cluster, content=toml(cart=wanted))
+    assert error.kind == "write_failed" and "Promise timed out" in error.message
+    cluster.write_faults = {}
+    assert change in applied(cluster, content=toml(cart=wanted))["blueprint"]["changes"][0]
 
 
-def test_a_lost_answer_to_a_blueprint_is_read_again(three):
-    for node in three.ids:
-        three.set(node, hang_writes="after")
-    done = applied(three, content=toml(cart=(2, 1)), read_timeout=0.3)
-    assert done["changed"] and [a["path"] for a in done["actions"]] == ["/api/blueprint", "/api/config"] and settled(three) and count(three) == 2
-    gone = applied(three, id=ID, state="absent", read_timeout=0.3)
-    assert [a["method"] for a in gone["actions"]] == ["DELETE", "DELETE"] and ids(three) == [] and shown(three) == {}
+def test_a_member_that_never_answers_a_write_is_passed_over(cluster):
+    cluster.write_faults = {"n1": "hang"}
+    done = applied(cluster, artifact=CART, instances=4, read_timeout=0.3)
+    assert [action["node"] for action in done["actions"]] == ["n1", "n2"]
+    assert cluster.active() == {CART: 4}
 
 
-def test_a_member_that_never_answers_a_write_is_passed_over(three):
-    given(three, cart=(2, 1))
-    three.set("n1", hang_writes="before")
-    done = applied(three, artifact=CART, instances=3, read_timeout=0.3)
-    assert [a["node"] for a in done["actions"]][0] == "n1" and len(done["actions"]) == 2 and count(three, CART, "n2") == 3
+def test_a_count_that_something_else_sets_is_reported_and_not_fought(cluster, monkeypatch):
+    around(monkeypatch, "_scale", after=lambda: cluster.scale(CART, 5))
+    error = failure(cluster, artifact=CART, instances=4, rollback_on_failure=True)
+    assert error.kind == "overruled" and "something else" in error.message
+    assert error.data["shown"] == 5 and cluster.wanted() == {CART: 5}
 
 
 @pytest.mark.lengthy
-def test_somebody_else_who_changes_the_count_is_reported_and_not_fought(three):
-    given(three, cart=(1, 1))
-    for node in three.ids:
-        three.set(node, slice_delay=30)
-
-    def autoscaler():
-        three.wait(lambda: count(three) == 2, "ours")
-        time.sleep(0.2)
-        three.post("n2", "/api/scale", {"artifact": CART, "instances": 3})
-
-    helper = threading.Thread(target=autoscaler, daemon=True)
-    helper.start()
-    error = refused(three, artifact=CART, instances=2, rollback_on_failure=True)
-    helper.join(5)
-    assert error.kind == "overruled" and "something else" in error.message and error.data["shown"] == 3 and count(three) == 3
+def test_a_node_that_dies_meanwhile_is_not_counted_by_what_others_still_show(cluster, monkeypatch):
+    around(monkeypatch, "_scale", after=lambda: cluster.kill("n2"))
+    error = failure(cluster, artifact=CART, instances=5, timeout=1.5)
+    assert error.kind == "not_settled" and "4 of 5 active" in error.message
 
 
 @pytest.mark.lengthy
-def test_a_node_that_dies_meanwhile_is_not_counted_by_what_others_still_show(own):
-    given(own, cart=(2, 1))
-    for node in own.ids:
-        own.set(node, slice_delay=25)
-    victim = next(n for n in ("n2", "n3") if n in shown(own)[CART][1])
-
-    def die():
-        own.wait(lambda: count(own) == 3, "the write")
-        own.kill(victim)
-
-    helper = threading.Thread(target=die, daemon=True)
-    helper.start()
-    error = refused(own, artifact=CART, instances=3, timeout=1.5)
-    helper.join(5)
-    assert error.kind == "not_settled" and "active" in error.message
+def test_the_leader_goes_after_the_request(cluster, monkeypatch):
+    around(monkeypatch, "_scale", after=lambda: cluster.kill("n1"))
+    done = applied(cluster, artifact=CART, instances=4)
+    assert done["cluster"]["leader"] == "n2"
+    assert set(done["instances"][CART]) == {"n2", "n3", "n4", "n5"}
 
 
-@pytest.mark.lengthy
-def test_the_leader_goes_between_request_and_answer(own):
-    given(own, cart=(1, 1))
-    own.set("n1", hang_writes="after")
-
-    def die():
-        own.wait(lambda: count(own, CART, "n2") == 2, "the write")
-        own.kill("n1")
-
-    helper = threading.Thread(target=die, daemon=True)
-    helper.start()
-    done = applied(own, artifact=CART, instances=2, timeout=10)
-    helper.join(5)
-    assert done["changed"] and done["cluster"]["leader"] == "n2" and set(done["instances"][CART]) == {"n2", "n3"}
+# --- as a module, and the examples of the documentation
 
 
-def test_a_text_that_means_not_found_is_absence_and_another_is_trouble(three):
-    given(three, cart=(1, 1))
-    asker = Client([Endpoint(three.endpoints["n1"])])
-    assert v1.blueprint(asker, asker.endpoints[0], OTHER) is None and v1.stored(asker, asker.endpoints[0], CART) is None
-    assert v1.blueprint(asker, asker.endpoints[0], ID)["id"] == ID
-    with pytest.raises(EndpointTrouble) as caught:
-        known(asker, asker.endpoints[0], "/api/cluster/config", "Blueprint not found")
-    assert "No cluster configuration" in caught.value.trouble.text
-    asker.close()
-
-
-# --- the runbook's API ------------------------------------------------------------------------------------------------------------
-
-
-@pytest.fixture(scope="module")
-def runbook():
-    with SimCluster(3, api="runbook") as cluster:
-        cluster.start_all()
-        yield cluster
-
-
-CLI = str(Path(__file__).resolve().parents[4] / "sandbox" / "node" / "aether-cli")
-
-
-@pytest.mark.lengthy
-def test_the_runbooks_program_scales_up_and_down(runbook):
-    def active():
-        return sorted(s["nodeId"] for s in runbook.get("n1", "/slices") if s["artifact"] == CART and s["state"] == "ACTIVE")
-
-    plan = applied(runbook, check_mode=True, artifact=CART, instances=3, cli=CLI)
-    assert plan["changed"] and plan["actions"][0]["method"] == "CLI" and active() == []
-    done = applied(runbook, artifact=CART, instances=3, cli=CLI)
-    assert done["changed"] and done["actions"][0]["path"] == "blueprint update %s --instances=3" % CART and len(active()) == 3 and done["diff"] == plan["diff"]
-    assert not applied(runbook, artifact=CART, instances=3, cli=CLI)["changed"]
-    assert applied(runbook, artifact=CART, instances=2, cli=CLI)["changed"] and len(active()) == 2
-    assert [r["code"] for r in refused(runbook, artifact=CART, instances=4, cli=CLI).data["refusals"]] == ["unplaceable"]
-    two = "org.example:cart:2.0.0"
-    assert [r["code"] for r in refused(runbook, artifact=two, instances=1, cli=CLI).data["refusals"]] == ["swap"]
-    plan = applied(runbook, check_mode=True, artifact=two, instances=1, cli=CLI, allow_swap=True)
-    swapped = applied(runbook, artifact=two, instances=1, cli=CLI, allow_swap=True)
-    assert swapped["diff"] == plan["diff"] and plan["diff"]["before"] == {"slices": [{"artifact": CART, "instances": 2}]}
-    assert plan["diff"]["after"] == {"slices": [{"artifact": two, "instances": 1}]}
-    assert active() == [] and not applied(runbook, artifact=two, instances=1, cli=CLI)["changed"]
-    for node in runbook.ids:
-        runbook.set(node, slice_fail="cart:1")
-    error = refused(runbook, artifact=CART, instances=2, cli=CLI, allow_swap=True, rollback_on_failure=True, timeout=0.5)
-    assert error.kind == "not_settled" and "is FAILED" in error.message and error.data["rolled_back"] is True and {s["artifact"] for s in runbook.get("n1", "/slices")} == {two}
-    assert refused(runbook, content=toml(cart=(1, 1)), cli=CLI).kind == "cannot"
-
-
-@pytest.mark.lengthy
-def test_a_program_that_is_missing_says_no_or_does_nothing(runbook, tmp_path):
-    assert "cannot be started" in refused(runbook, artifact=SHOP, instances=1, cli=str(tmp_path / "none")).message
-    for name, body, kind, part in (("no", 'echo "Error: not today"', "write_failed", "not today"), ("idle", 'printf "%s\\n" "$@" > "$0.seen"', "not_settled", "0 of 1 active")):
-        fake = tmp_path / name
-        fake.write_text("#!/bin/sh\n%s\n" % body, encoding="utf-8")
-        fake.chmod(fake.stat().st_mode | stat.S_IXUSR)
-        error = refused(runbook, artifact=SHOP, instances=1, cli=str(fake), timeout=0.3)
-        assert error.kind == kind and part in error.message
-    seen = (tmp_path / "idle.seen").read_text(encoding="utf-8").splitlines()
-    assert seen[0] == "--host" and seen[1].startswith("127.0.0.1:") and seen[2:] == ["-c", "blueprint update %s --instances=1" % SHOP]
-
-
-def program(folder, *lines):
-    path = folder / "aether-cli"
-    path.write_text("#!/bin/sh\n%s\n" % "\n".join(lines), encoding="utf-8")
-    path.chmod(path.stat().st_mode | stat.S_IXUSR)
-    return str(path)
-
-
-@pytest.mark.lengthy
-def test_an_error_of_the_program_that_was_applied_is_no_error_and_is_not_repeated(runbook, tmp_path, monkeypatch):
-    name = "org.example:late:1.0.0"
-    monkeypatch.setattr(runbook_program, "SHOWS_AFTER", 300.0)
-    late = program(tmp_path, "echo x >> %s/calls" % tmp_path, "(sleep 0.2; %s %s \"$@\" >/dev/null 2>&1) &" % (sys.executable, CLI), 'echo "Error: Promise timed out after 10000ms"', "exit 1")
-    with subprocess.Popen(["cat"], stdin=subprocess.PIPE):  # the clock waits for a child, but not for a grandchild
-        done = applied(runbook, artifact=name, instances=2, cli=late)
-    assert done["changed"] and sorted(done["instances"][name].values()) == ["ACTIVE"] * 2 and (tmp_path / "calls").read_text(encoding="utf-8") == "x\n"
-
-
-def test_what_the_runbooks_api_rejects_without_a_word_is_named_at_the_deadline(runbook):
-    for node in runbook.ids:
-        runbook.set(node, reject_blueprint=True)
-    error = refused(runbook, artifact="org.example:never:1.0.0", instances=2, cli=CLI, timeout=0.5)
-    for node in runbook.ids:
-        runbook.set(node, reject_blueprint=False)
-    assert error.kind == "not_settled" and "0 of 2 active" in error.message and "The program said: org.example:never:1.0.0 is to have 2 instances." in error.message
-
-
-# --- as a module, and the examples of the documentation ----------------------------------------------------------------------------------
-
-
-@pytest.mark.lengthy
-def test_a_module_that_is_sent_to_a_host_does_the_same(three, tmp_path):
+@pytest.mark.processes
+def test_a_module_that_is_sent_to_a_host_does_the_same(empty, tmp_path):
     """Ansible packs it with all that it imports."""
-    options = {"content": toml(cart=(2, 1)), "endpoints": three.endpoint_list(), "stable_for": 0.1, "timeout": 10}
-    play = [{"hosts": "localhost", "gather_facts": False, "tasks": [{"pragmatica.aether.aether_blueprint": options, "async": 60, "poll": 1}]}]
-    (tmp_path / "play.json").write_text(json.dumps(play), encoding="utf-8")
-    variables = {"ansible_python_interpreter": sys.executable}
-    command = [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "localhost,", "-c", "local", "-e", json.dumps(variables), "play.json"]
-    done = subprocess.run(command, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True)
-    assert "changed: [localhost]" in done.stdout, done.stdout + done.stderr
-    assert count(three) == 2 and settled(three)
-
-
-ROOT = Path(__file__).resolve().parents[5]
-
-
-def examples():
-    """(module, options) of each."""
-    for name in ("aether_artifact", "aether_blueprint", "aether_info"):
-        source = (ROOT / "plugins" / "modules" / (name + ".py")).read_text(encoding="utf-8")
-        for task in yaml.safe_load(source.split('EXAMPLES = r"""')[1].split('"""')[0]):
-            if "pragmatica.aether." + name in task:
-                yield name, task["pragmatica.aether." + name] or {}
-
-
-def answer(cluster, name, options, check_mode=False):
-    """What a task with these options returns, on the controller."""
-    quick = {"stable_for": 0.1} if name == "aether_blueprint" else {}
-    task = SimpleNamespace(
-        action="pragmatica.aether." + name, args=dict(quick, endpoints=cluster.endpoint_list(), **options), async_val=0, check_mode=check_mode,
-        environment=[], delegate_to=None, run_once=False,
+    options = {"content": toml(cart=(3, 2)), "endpoints": empty.endpoint_list(), **QUICK}
+    options["cluster_secret"] = world.SECRET
+    task = {"pragmatica.aether.aether_blueprint": options, "async": 60, "poll": 1}
+    play = {"hosts": "localhost", "gather_facts": False, "tasks": [task]}
+    play["vars"] = {"ansible_python_interpreter": sys.executable}
+    (tmp_path / "play.json").write_text(json.dumps([play]), encoding="utf-8")
+    program = str(Path(sys.executable).with_name("ansible-playbook"))
+    command = [program, "-i", "localhost,", "-c", "local", "play.json"]
+    done = subprocess.run(
+        command, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
     )
-    connection = SimpleNamespace(transport="local", _shell=SimpleNamespace(tmpdir="/nowhere", env_prefix=lambda **_more: ""))
-    return ActionModule(task, connection, None, None, Templar(loader=DataLoader())).run(task_vars={})
+    assert "changed: [localhost]" in done.stdout, done.stdout + done.stderr
+    assert empty.active() == {CART: 3}
 
 
 @pytest.mark.lengthy
-def test_every_example_changes_nothing_in_check_mode_nor_the_second_time(own, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    Path("shop.toml").write_text(toml("org.example:shop:1.0.0", cart=(2, 1)), encoding="utf-8")
-    with zipfile.ZipFile("my-slice-1.0.0.jar", "w") as archive:
-        archive.writestr("text", "a slice")
-    own.request("POST", "n1", "/api/blueprint", toml("org.example:old:1.0.0", legacy=(1, 1)))
-    own.wait(lambda: settled(own) and shown(own), "what the last example takes away")
-    written, changed = [], []
-
-    async def write(self, changes, timeout=None):
-        written.append(changes)
-        raise AssertionError("a write in check mode")
-
-    for name, options in examples():
-        with monkeypatch.context() as patch:
-            patch.setattr(Api, "write", write)
-            plan = answer(own, name, options, check_mode=True)
-        done = answer(own, name, options)
-        assert not done.get("failed"), done["msg"]
-        assert done["changed"] == plan["changed"]
-        assert not answer(own, name, options)["changed"]
-        changed.append(done["changed"])
-    assert written == []
-    # The fifth of a blueprint only checks it, and aether_info never changes anything.
-    assert changed == [True, True, True, True, True, False, True, False, False, False]
+def test_every_example_changes_nothing_in_check_mode_nor_the_second_time(empty, monkeypatch):
+    monkeypatch.chdir(empty.folder)
+    Path("shop.toml").write_text(toml(SHOP, cart=(3, 2)), encoding="utf-8")
+    slice_jar(Path("my-slice-1.0.0.jar"), artifact("my-slice"))
+    empty.provide(*map(artifact, ("invoices", "reports", "legacy")))
+    empty.apply(toml(artifact("old"), legacy=(3, 2)))
+    default = blueprint.ARGUMENT_SPEC["slices"]["options"]["instances"]["default"]
+    changed = []
+    for module, operation in ((aether_artifact, artifact_module), (aether_blueprint, blueprint)):
+        for task in yaml.safe_load(module.EXAMPLES):
+            _name, options = task.values()
+            for entry in options.get("slices", ()):
+                entry.setdefault("instances", default)
+            plan = empty.task(operation, check_mode=True, **options)
+            changed.append(empty.task(operation, **options)["changed"])
+            assert changed[-1] == plan["changed"]
+            assert not empty.task(operation, **options)["changed"]
+    assert changed == [True, True, True, True, True, False, True], "one only checks a blueprint"

@@ -20,21 +20,21 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction im
     secret_values,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    deploy,
     released,
 )
-from support.clusters.deploying import failure, members, release
 
 PATH = "/cart/count?t=SESAME%2F47+11&page=2"
 ECHOES = [PATH, "t=SESAME%2F47+11", "SESAME/47 11", "SESAME/47+11", "SESAME%2F47%2011"]
 
 
-@pytest.mark.lengthy
-def test_a_deployment_neither_shows_nor_stores_it(tmp_path):
+def test_a_deployment_neither_shows_nor_stores_it(cluster, quick_deployments):
     said = []
-    with members(tmp_path, app_errors="1.1.0") as cluster:
-        good = release(cluster, tmp_path, "1.0.0", check_path=PATH, progress=said.append)
-        bad = failure(cluster, tmp_path, "1.1.0", check_path=PATH, progress=said.append)
-        stored = cluster.get("n1", "/api/config/overrides")
+    options = {"check_path": PATH, "progress": said.append}
+    cluster.switch_all(app_errors="1.1.0")
+    good = cluster.task(deploy, **cluster.build("1.0.0") | options)
+    bad = cluster.refusal(deploy, **cluster.build("1.1.0") | options)
+    stored = cluster.get("n1", "/config/overrides")
     assert "/cart/count answers 500" in bad.message
     assert "SESAME" not in str([good, bad.message, bad.data, said, stored])
 

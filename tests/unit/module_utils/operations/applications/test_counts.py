@@ -2,227 +2,241 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Instance counts follow aether_slice_instances, and only a blueprint's minimum limits them."""
+"""Instance counts beside the autoscaler. A direct scale stands for its changes."""
 
-from contextlib import closing
+from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.extra_instances import (
-    NOTE,
-    Extra,
-    as_note,
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.text_files import toml
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+    from_toml,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_holds import (
+    with_holds,
+    without_holds,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
+    CountRule,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
     counts,
+    deploy,
+    executor,
+    follow,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    plan_info,
+    plan_checks,
+    planned_counts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
-from support.clusters import routed
-from support.clusters.fakes import run
-from support.plays.simulated_plays import CART, April, Rc4
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
+    state,
+    threshold,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
+from support.clusters.rc4_members import (
+    CART,
+    SHOP,
+    UNCHECKED,
+    FiveMembers,
+    artifact,
+    blueprint_text,
+)
 
-SHOP = routed.blueprint("shop", cart=3).replace("minAvailable = 1\n", "")
-WITH_SECTIONS = SHOP + '[deployment]\nstrategy = "rolling"\n'
-INLINE = f'id = "org.example:shop:1.0.0"\nslices = [{{artifact = "{CART}", instances = 3}}]\n'
-REMOVE = "pragmatica.aether.remove_node -e aether_remove=n5,n4"
-TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
+pytestmark = pytest.mark.usefixtures("quick_deployments")
 
-
-@pytest.fixture(autouse=True)
-def own_notes(tmp_path, monkeypatch):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+FILE = SHOP % ("1.0.0", "1.0.0")
 
 
 @pytest.fixture
-def april(request, tmp_path, monkeypatch):
-    with closing(April(tmp_path, monkeypatch, getattr(request, "param", 5))) as plays:
-        yield plays
+def cluster(tmp_path):
+    with FiveMembers(tmp_path).start_all() as members:
+        members.task(deploy, **members.build("1.0.0") | UNCHECKED)
+        yield members
 
 
-def deploy(april, value, text=SHOP):
-    april.counts = {"slice_instances": value}
-    april.file.write_text(text)
-    return april.deploy(april.file)
+def writes(result):
+    return [action["path"].removeprefix("/api/v1") for action in result["actions"]]
 
 
-def numbers(april):
-    """The cart's instances, their wanted number, and its minimum."""
-    (shown,) = april.cluster.get("n1", "/api/slices")["slices"]
-    return len(shown["instances"]), shown["targetInstances"], shown["minInstances"]
+def is_held(cluster, folder):
+    cluster.task(state, state="saved", path=str(folder))
+    (entry,) = toml.loads(saved.read(str(folder)).text("org.example:shop:1.0.0"))["slices"]
+    return entry.get("scaleDownThreshold", 0) < 0 < entry.get("scaleUpThreshold", 0)
 
 
-def plan(april, change, **options):
-    options.update(april.counts, hosts=april.hosts(), on_refusal="report")
-    return april.task(plan_info, change=change, **options)["plan"]
+@pytest.mark.parametrize("more", ["", "maxInstances = 5\n", "\n[security]\nmode = 'x'\n"])
+def test_a_hold_is_added_once_and_can_be_taken_out(more):
+    file = from_toml(FILE + more)[0]
+    held = with_holds(file, [CART])
+    (entry,) = toml.loads(held.text)["slices"]
+    assert (entry["scaleDownThreshold"], entry["scaleUpThreshold"]) == (-1e300, 1e300)
+    assert with_holds(held, [CART]) == held
+    assert without_holds(held) == file
 
 
-@pytest.mark.lengthy
-@pytest.mark.parametrize("april", [3], indirect=True)
-def test_the_counts_follow_the_members_up_and_down(april):
-    for name in ("n4", "n5"):
-        april.cluster.add_member(name)
-    april.names = april.cluster.ids
-    april.counts = {"slice_instances": "100%"}
-    april.scale_slices()
-    assert numbers(april) == (3, 3, 1), "hosts of the inventory are no members yet"
-    assert plan(april, "add")["counts_last"] == {CART: 5}
-    april.run("pragmatica.aether.add_node")
-    assert numbers(april) == (5, 5, 1)
-    removal = plan(april, "remove", remove=["n5", "n4"])
-    assert removal["refusals"] == []
-    assert removal["counts_first"] == removal["ran"] == {CART: 3}
-    april.run(REMOVE)
-    assert numbers(april) == (3, 3, 1)
-    assert not april.cluster.unreachable("cart")
+@pytest.mark.parametrize("own", ["scaleUpThreshold = 2.0\n", "scaleDownThreshold = 0.1\n"])
+def test_a_threshold_of_the_user_keeps_the_autoscaler(own):
+    file = from_toml(FILE + own)[0]
+    assert with_holds(file, [CART]) == file
 
 
 @pytest.mark.lengthy
-@pytest.mark.parametrize("text", [SHOP, WITH_SECTIONS, INLINE], ids=["maven", "sections", "inline"])
-def test_deploy_takes_the_counts_as_the_minimum(april, text):
-    assert "Warning" not in deploy(april, "100%", text)["msg"]
-    assert numbers(april) == (5, 5, 5)
-    assert not deploy(april, "100%", text)["changed"]
-    path = str(april.folder / "saved")
-    assert april.task(state, state="saved", path=path, blueprint_files=[str(april.file)])["changed"]
-
-
-def test_without_the_variable_deploy_warns_of_a_lower_count(april):
-    april.cluster.scale("cart", 4)
-    assert "4 -> 3. To keep them, set aether_slice_instances" in deploy(april, None)["msg"]
-
-
-def test_a_drained_member_refuses_no_deployment(april):
-    april.task(drain, name="n5")
-    deploy(april, "100%")
-    assert numbers(april) == (4, 5, 5)
+def test_deploy_holds_only_the_counts_of_the_inventory(cluster, tmp_path):
+    options = cluster.build("1.1.0") | UNCHECKED
+    cluster.task(deploy, slice_instances="80%", **options)
+    assert is_held(cluster, tmp_path / "with")
+    assert not cluster.task(deploy, slice_instances="80%", **options)["changed"]
+    cluster.task(state, state="saved", path=str(tmp_path / "own"), blueprint_files=[options["src"]])
+    cluster.task(deploy, **options)
+    assert not is_held(cluster, tmp_path / "without")
 
 
 @pytest.mark.lengthy
-def test_only_scale_slices_takes_away_what_the_autoscaler_has_added(april):
-    deploy(april, "60%")
-    april.cluster.autoscale_to("cart", 5)
-    assert not april.task(counts, **april.counts)["changed"]
-    assert april.status()[0] == []
-    april.scale_slices()
-    assert numbers(april) == (3, 3, 3)
-    assert not april.scale_slices()["changed"]
+def test_a_running_count_is_held_once_and_is_restored_so(cluster, tmp_path):
+    def attention():
+        status = cluster.task(info, keeper_port=0, slice_instances="80%")
+        return " ".join(entry["sentence"] for entry in status["attention"])
 
-
-def test_a_named_count_below_the_minimum_is_refused_everywhere(april):
-    deploy(april, None)
-    value = {"org.example:cart": 1}
-    for command in (lambda: deploy(april, value), april.scale_slices, lambda: april.run(REMOVE)):
-        with pytest.raises(AetherError, match="the minimum of its blueprint is 2"):
-            command()
-    assert numbers(april) == (3, 3, 3)
-
-
-@pytest.mark.slow
-def test_a_dead_member_leaves_no_count_behind(april):
-    deploy(april, "100%")
-    april.cluster.kill("n5")
-    april.unreachable.add("n5")
-    april.run(f"{REMOVE} -e aether_remove_dead=true")
-    assert numbers(april) == (3, 3, 3)
-
-
-@pytest.mark.parametrize("running", [2, 4], ids=["outdated", "valid"])
-def test_a_note_of_extra_instances_does_not_undo_a_higher_count(april, running):
-    april.cluster.scale("cart", running)
-    april.cluster.post("n1", "/api/config", {"key": NOTE, "value": as_note({CART: Extra(2, 4)})})
-    april.task(counts, slice_instances="80%")
-    assert numbers(april) == (4, 4, 1)
+    assert "autoscaler may change the count of cart" in attention()
+    assert cluster.task(counts, check_mode=True, slice_instances="80%")["changed"]
+    assert writes(cluster.task(counts, slice_instances="80%"))[:2] == ["/scale", "/blueprints"]
+    assert "autoscaler" not in attention()
+    assert not cluster.task(counts, slice_instances="80%")["changed"]
+    assert is_held(cluster, tmp_path / "before")
+    cluster.start_all().task(state, path=str(tmp_path / "before"), stable_for=0.0)
+    assert cluster.active() == {CART: 4}
+    assert is_held(cluster, tmp_path / "after")
 
 
 @pytest.mark.lengthy
-def test_lower_counts_before_a_removal_cost_no_route_no_message_and_no_drain():
-    with routed.routed_cluster(5, {"cart": 4, "mail": 4}, **TOPICS) as cluster:
-        result = run(counts, cluster, slice_instances="80%", leaving=["n4", "n5"])
-        assert [len(cluster.hosts(name)) for name in ("cart", "mail")] == [3, 3]
-        assert not [action for action in result["actions"] if "/drain/" in action["path"]]
-        assert not cluster.unreachable("cart", "mail")
-        assert cluster.losing("cart", "mail") == []
-
-
-@pytest.mark.lengthy
-def test_scale_slices_lowers_and_raises_after_a_dry_run():
-    value = {"org.example:cart": 3, "org.example:mail": "80%", "org.example:mial": 2}
-    with routed.routed_cluster(5, {"cart": 5, "mail": 2}) as cluster:
-        predicted = run(blueprint, cluster, slice_instances=value, check_mode=True)
-        assert predicted["changed"] and len(cluster.hosts("cart")) == 5
-        result = run(blueprint, cluster, slice_instances=value)
-        assert [len(cluster.hosts(name)) for name in ("cart", "mail")] == [3, 4]
-        assert result["diff"] == predicted["diff"]
-        assert "The nearest is org.example:mail" in result["warnings"][0]
-
-
-def test_rc4_keeps_three_instances(tmp_path, monkeypatch):
-    rc4 = Rc4(tmp_path, monkeypatch, size=5)
-    assert rc4.task(counts, slice_instances="100%")["diff"]["after"] == {CART: 5}
-    result = rc4.task(blueprint, slice_instances="40%")
+@pytest.mark.parametrize("rule", [None, "80%"])
+def test_a_removal_lowers_a_count_with_one_request_and_waits_for_no_instance(
+    cluster, monkeypatch, rule
+):
+    cluster.scale(CART, 5)
+    monkeypatch.delattr(executor.Executor, "wait")
+    result = cluster.task(counts, slice_instances=rule, leaving=["n4", "n5"])
+    assert writes(result) == ["/scale"]
     assert result["diff"]["after"] == {CART: 3}
-    assert "needs 3 instances or more" in result["msg"]
 
 
 @pytest.mark.lengthy
-@pytest.mark.parametrize(
-    ("peak", "returning"),
-    [
-        pytest.param(4, "n4 n5", marks=pytest.mark.slow),
-        pytest.param(5, "n4 n5", marks=pytest.mark.slow),
-        (5, "n5 n4"),
-    ],
-)
-def test_two_drains_make_room_after_a_peak(april, peak, returning):
-    deploy(april, None)
-    april.cluster.autoscale_to("cart", peak)
-    for name in ("n5", "n4"):
-        april.task(drain, name=name, make_room=True)
-    assert numbers(april) == (3, 3, 3)
-    for name, count in zip(returning.split(), (4, peak)):
-        april.task(drain, name=name, state="active")
-        assert numbers(april) == (count, count, count)
+def test_a_count_that_has_drifted_beyond_the_remaining_members_refuses_no_removal(cluster):
+    def refusals(params, session):
+        look = session.look()
+        want = Want("remove", remove=["n4", "n5"])
+        steps = [SimpleNamespace(seats=3, node=node) for node in want.remove]
+        plan = planned_counts.planned_counts(session, CountRule(), want, steps)
+        assert plan_checks.without_place(look, want.remove, "")
+        return plan_checks.without_place(plan.during_steps(look), want.remove, "")
+
+    cluster.scale(CART, 5)
+    assert cluster.task(SimpleNamespace(ARGUMENT_SPEC={}, run=refusals)) == []
 
 
-@pytest.mark.parametrize("has_routes", [True, False])
-def test_a_restore_lowers_a_count_after_a_peak(tmp_path, has_routes):
-    path = str(tmp_path / "saved")
-    with routed.routed_cluster(3, {"cart": 2}, routed="org.example" * has_routes) as cluster:
-        run(state, cluster, state="saved", path=path, allow=["blueprint", "artifact"])
-        cluster.autoscale_to("cart", 3)
-        run(state, cluster, path=path, overwrite=True)
-        assert len(cluster.hosts("cart")) == 2
+@pytest.mark.lengthy
+def test_a_count_that_drifts_while_it_is_raised_fails_no_change(cluster, monkeypatch):
+    def overshoot(own, name, count):
+        scale(own, name, count + 1)
+
+    scale = executor.Executor._scale
+    monkeypatch.setattr(executor.Executor, "_scale", overshoot)
+    monkeypatch.setattr(follow, "OVERRULED_AFTER", 0.1)
+    assert "changed the number to 5" in cluster.task(counts, slice_instances=4)["msg"]
 
 
-@pytest.mark.parametrize("april", [3], indirect=True)
-@pytest.mark.parametrize("value, raised", [("80%", {CART: 3}), ({"org.example:cart": 9}, {})])
-def test_a_replacement_raises_the_counts_and_is_not_refused_for_them(april, value, raised):
-    april.cluster.stop("n3")
-    april.counts = {"slice_instances": value}
-    replacement = plan(april, "replace", replace="n3", confirmed_dead=["n3"])
-    assert replacement["refusals"] == []
-    assert replacement["counts_last"] == raised
+@pytest.mark.lengthy
+def test_a_count_that_drifts_after_a_save_refuses_nothing(cluster, tmp_path):
+    path = str(tmp_path / "state")
+    cluster.task(state, state="saved", path=path)
+    cluster.scale(CART, 5)
+    cluster.task(state, state="saved", path=path)
+    cluster.task(state, state="noted", phase="stopping", path=path)
+    cluster.task(state, path=path, stable_for=0.0)
+    assert cluster.active() == {CART: 5}
+    cluster.task(state, path=path, stable_for=0.0, overwrite=True)
+    assert cluster.active() == {CART: 3}
+    cluster.task(threshold, metric="cpu.usage", warning=0.5, critical=0.6)
+    assert cluster.refusal(state, state="noted", phase="stopping", path=path).kind == "late_change"
 
 
-@pytest.mark.parametrize("april", [3], indirect=True)
-def test_a_drain_gives_the_minimum_of_the_inventory_back(april):
-    deploy(april, "100%")
-    april.task(drain, name="n3", make_room=True)
-    assert numbers(april) == (2, 2, 2)
-    april.task(drain, name="n3", state="active")
-    assert numbers(april) == (3, 3, 3)
+@pytest.mark.lengthy
+def test_a_count_that_the_autoscaler_has_lowered_is_restored_as_three(
+    cluster, tmp_path, monkeypatch
+):
+    cluster.task(state, state="saved", path=str(tmp_path / "state"))
+    whole = saved.read(str(tmp_path / "state"))
+    lowered = replace(whole, state=replace(whole.state, counts={CART: 2}))
+    monkeypatch.setattr(saved, "read", lambda *_arguments, **_options: lowered)
+    cluster.start_all().task(state, path=str(tmp_path / "state"), stable_for=0.0)
+    assert cluster.active() == {CART: 3}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("text", [SHOP, WITH_SECTIONS], ids=["maven", "sections"])
-@pytest.mark.parametrize(("later", "count"), [("80%", 3), ("60%", 2)])
-def test_a_removal_lowers_the_minimum_with_the_count(april, text, later, count):
-    deploy(april, "80%", text)
-    april.counts = {"slice_instances": later}
-    april.run(REMOVE)
-    assert numbers(april) == (count, count, count)
+@pytest.mark.lengthy
+@pytest.mark.parametrize("more", ["", '[deployment]\nstrategy = "rolling"\n'])
+def test_deploy_takes_the_counts_of_the_inventory(cluster, more):
+    options = cluster.build("1.0.0", more) | UNCHECKED | {"slice_instances": "100%"}
+    assert "Warning" not in cluster.task(deploy, **options)["msg"]
+    assert cluster.active() == {CART: 5}
+    assert not cluster.task(deploy, **options)["changed"]
+
+
+def test_without_the_variable_deploy_warns_of_a_lower_count(cluster):
+    cluster.task(deploy, **cluster.build("1.0.0", "instances = 4\n") | UNCHECKED)
+    plan = cluster.task(deploy, check_mode=True, **cluster.build("1.0.0"))
+    assert "4 -> 3. To keep them, set aether_slice_instances" in plan["msg"]
+
+
+@pytest.mark.lengthy
+def test_a_member_that_is_down_refuses_no_deployment(cluster):
+    cluster.stop("n5")
+    cluster.advance(30)
+    cluster.task(deploy, slice_instances="100%", **cluster.build("1.0.0") | UNCHECKED)
+    assert (cluster.active(), cluster.wanted()) == ({CART: 4}, {CART: 5})
+
+
+@pytest.mark.lengthy
+def test_only_scale_slices_takes_away_what_the_autoscaler_has_added(cluster):
+    cluster.scale(CART, 5)
+    cluster.task(counts, slice_instances="40%")
+    assert cluster.active() == {CART: 5}
+    assert "needs 3 instances or more" in cluster.task(blueprint, slice_instances="40%")["msg"]
+    assert cluster.active() == {CART: 3}
+    assert not cluster.task(blueprint, slice_instances="40%")["changed"]
+
+
+def test_a_named_count_below_the_minimum_is_refused(cluster):
+    options = cluster.build("1.0.0", "instances = 4\nminAvailable = 4\n") | UNCHECKED
+    cluster.task(deploy, **options)
+    rule = {"slice_instances": {"org.example:cart": 3}}
+    for error in (cluster.refusal(deploy, **options, **rule), cluster.refusal(blueprint, **rule)):
+        assert "the minimum of its blueprint is 4" in error.message
+
+
+@pytest.mark.lengthy
+def test_scale_slices_lowers_and_raises_after_a_dry_run(cluster):
+    mail = artifact("mail")
+    cluster.provide(mail)
+    cluster.apply(blueprint_text("post", mail=3))
+    cluster.scale(CART, 5)
+    rule = {"org.example:cart": 3, "org.example:mail": "80%", "org.example:mial": 3}
+    predicted = cluster.task(blueprint, slice_instances=rule, check_mode=True)
+    result = cluster.task(blueprint, slice_instances=rule)
+    assert cluster.active() == {CART: 3, mail: 4}
+    assert predicted["changed"] and result["diff"] == predicted["diff"]
+    assert "The nearest is org.example:mail" in result["warnings"][0]
+
+
+@pytest.mark.lengthy
+def test_a_slice_that_is_stuck_holds_back_no_other(cluster):
+    mail = artifact("mail")
+    cluster.provide(mail)
+    cluster.apply(blueprint_text("post", mail=3))
+    cluster.switch_all(slice_fail="cart")
+    error = cluster.refusal(blueprint, slice_instances=4, stable_for=0.0)
+    assert "Scaled: mail 3 -> 4." in error.message
+    assert "cart runs 3 instances, and should run 4." in error.message

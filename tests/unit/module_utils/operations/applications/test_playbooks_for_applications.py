@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What scale_slices, thresholds, migrations and undeploy meet on a simulated 1.0.0-rc4."""
+"""What scale_slices, thresholds, migrations and undeploy meet on simulated members."""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -27,28 +27,17 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.difference import difference
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import State
-from support.clusters.rc4_members import CART, OPEN, Members
+from support.clusters.rc4_members import CART, DATABASE, Members
 
-pytestmark = pytest.mark.usefixtures("quick_deployments_on_rc4")
+pytestmark = pytest.mark.usefixtures("quick_deployments")
 
 LAG = "entity.checkpoint.lag.max"
-DATABASE = OPEN + '[database]\nname = "shop"\n'
-
-
-def look_with(cluster, question):
-    """Return what ``question`` finds in a session that has looked at the members."""
-
-    def run(_params, session):
-        session.look()
-        return {"changed": False, "found": question(session)}
-
-    return cluster.task(SimpleNamespace(run=run, ARGUMENT_SPEC={}, __name__="look"))["found"]
 
 
 def test_the_built_in_threshold_is_state_only_with_other_levels(tmp_path):
     path = str(tmp_path / "state")
     with Members(tmp_path).start_all() as cluster:
-        assert not look_with(cluster, lambda session: session.last.witness.evidence)
+        assert not cluster.in_session(lambda session: session.last.witness.evidence)
         assert not cluster.task(threshold, metric=LAG, warning=5000, critical=10000)["changed"]
         cluster.task(threshold, metric="cpu.usage", warning=0.5, critical=0.6)
         cluster.task(state, state="saved", path=path)
@@ -76,11 +65,11 @@ def test_a_failed_migration_holds_no_member_once_its_application_is_gone(tmp_pat
             cluster.task(deploy, **cluster.build("1.0.0"))
         cluster.refusal(deploy, **cluster.build("1.1.0", "", "V001__bad.sql"))
         if has_run:
-            assert look_with(cluster, plan_checks.migrating)
+            assert cluster.in_session(plan_checks.migrating)
             assert "has failed" in cluster.attention()
             cluster.task(blueprint, id="org.example:shop", state="absent")
         assert cluster.task(application)["databases"][0]["status"] == "failed"
-        assert not look_with(cluster, plan_checks.migrating)
+        assert not cluster.in_session(plan_checks.migrating)
         assert "migration" not in cluster.attention()
         assert "[migrating]" in cluster.refusal(deploy, **cluster.build("1.2.0")).message
 

@@ -9,29 +9,26 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
 )
-from support.clusters.deploying import QUICK, ROUTES, SHOP, members
+from support.clusters.rc4_members import artifact
 from support.files.slice_jars import slice_jar, topic_lines
-from support.hosts.disks import run
 
 pytestmark = pytest.mark.usefixtures("quick_checks")
 
+ROUTES = [("GET", "/cart/count", "public")]
 SUBSCRIBES = topic_lines(subscribes=["messaging.orders"])
 
 
 @pytest.fixture
-def release(tmp_path):
-    with members(tmp_path) as cluster:
+def release(cluster, tmp_path):
+    def release(version, routes=ROUTES, more=(), **options):
+        built = cluster.build(version) | {"check_path": None}
+        slice_jar(
+            tmp_path / f"cart-{version}.jar", artifact("cart", version), (), routes, more=more
+        )
+        return cluster.task(deploy, consents=False, **built | options)["msg"]
 
-        def release(version, routes=ROUTES, more=(), allow=(), **options):
-            cart = f"org.example:cart:{version}"
-            slice_jar(tmp_path / f"cart-{version}.jar", cart, (), routes, more=more)
-            file = tmp_path / "shop.toml"
-            file.write_text(SHOP % (version, version))
-            options.update(QUICK, src=str(file), allow=["no_section", *allow], consents=False)
-            return run(deploy, cluster, cluster.disks, **options)["msg"]
-
-        release.copies = lambda version: list(tmp_path.glob(f"**/cart/{version}/*.jar"))
-        yield release
+    release.copies = lambda version: cluster.hosts_with(artifact("cart", version))
+    return release
 
 
 def codes(error):

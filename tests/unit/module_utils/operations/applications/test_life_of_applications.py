@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Releases, saved states and keepers on a simulated cluster of 1.0.0-rc4."""
+"""Releases, saved states and keepers on simulated members."""
 
 import shlex
 import zipfile
@@ -12,11 +12,8 @@ from types import SimpleNamespace
 import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.rc4_api import rc4
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
@@ -25,46 +22,36 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
     follow,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    routes as routes_module,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     settings,
     state,
     threshold,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.restorable import (
-    not_restorable,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     node_secrets,
 )
-from simnode.testing import SimCluster
 from support.clusters.fakes import Session, parameters
-from support.clusters.fakes import run as run_without_disks
-from support.clusters.rc4_members import CART, MANIFEST, OPEN, QUICK, SHOP, FiveMembers, Members
+from support.clusters.rc4_members import (
+    CART,
+    MANIFEST,
+    OPEN,
+    QUICK,
+    SHOP,
+    UNCHECKED,
+    FiveMembers,
+    Members,
+    codes,
+)
 from support.files import lending_library
 from support.files.slice_jars import slice_jar
 from support.hosts.keeper_hosts import Hosts, keeper_program
 
-pytestmark = pytest.mark.usefixtures("quick_deployments_on_rc4")
-
-UNCHECKED = {"check_path": None, "min_healthy_time": 0.0}
-
-
-def codes(error):
-    return [refusal["code"] for refusal in error.data["refusals"]]
-
-
-def test_releases_and_the_way_back(tmp_path):
-    with Members(tmp_path, slice_fail="1.2.0", app_errors="1.3.0").start_all() as cluster:
-        assert cluster.task(deploy, **cluster.build("1.0.0"))["release"]["slices"] == {CART: 3}
-        second = cluster.task(deploy, **cluster.build("1.1.0"))
-        assert "-former" not in str([action["path"] for action in second["actions"]])
-        assert not cluster.task(deploy, **cluster.build("1.1.0"))["changed"]
-        for version, kind in (("1.2.0", "failed"), ("1.3.0", "bad_version")):
-            error = cluster.refusal(deploy, **cluster.build(version))
-            assert (error.kind, error.data["rolled_back"]) == (kind, True)
-            assert cluster.serving() == {"org.example:cart:1.1.0"}
+pytestmark = pytest.mark.usefixtures("quick_deployments")
 
 
 @pytest.mark.slow
@@ -191,7 +178,7 @@ def test_a_removed_blueprint_is_noticed_without_its_events(tmp_path, monkeypatch
     with Members(tmp_path, slice_fail="1.1.0").start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
         given = cluster.build("1.1.0") | UNCHECKED
-        monkeypatch.setattr(type(rc4), "slice_events", lambda *_asked: [])
+        monkeypatch.setattr(type(API), "slice_events", lambda *_asked: [])
         assert "cannot start (simulated)" in cluster.refusal(deploy, **given).message
         cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.1.0"))
         cluster.until(lambda: not cluster.blueprints())
@@ -207,7 +194,7 @@ def test_a_failure_that_the_cluster_retries_is_waited_for(tmp_path, monkeypatch)
         assert cluster.serving() == {CART}
 
 
-def test_what_rc4_does_not_take_is_refused_before_it_is_sent(tmp_path):
+def test_what_aether_does_not_take_is_refused_before_it_is_sent(tmp_path):
     with Members(tmp_path, OPEN + '[slice]\nrepositories = ["builtin"]\n').start_all() as cluster:
         for more in ("instances = 2\n", "minAvailable = 1\n"):
             assert codes(cluster.refusal(deploy, **cluster.build("1.0.0", more))) == [
@@ -253,9 +240,7 @@ def test_a_state_is_put_back_on_a_cluster_that_has_formed_anew(tmp_path):
     """Its nodes demand a key. The product's own backup has another threshold, which stays."""
     path = str(tmp_path / "state")
     with Members(tmp_path, "[backup]\nenabled = true\n").start_all() as cluster:
-        cluster.task(
-            deploy, **{**cluster.build("1.0.0"), "check_path": None}, allow_closed_routes=True
-        )
+        cluster.task(deploy, **{**cluster.build("1.0.0"), "check_path": None})
         cluster.task(threshold, metric="cpu.usage", warning=0.5, critical=0.6)
         cluster.task(settings, config={"greeting": "hello"}, logging={"org": "DEBUG"})
         cluster.task(state, state="saved", path=path)
@@ -276,29 +261,9 @@ def test_nothing_is_restored_while_the_backup_refuses_writes(tmp_path, monkeypat
     with Members(tmp_path, "[backup]\nenabled = true\n").start_all() as cluster:
         cluster.task(settings, config={"greeting": "hello"})
         cluster.task(state, state="saved", path=path)
-        monkeypatch.setattr(type(rc4), "change_nothing", lambda _api: ("POST", rc4.SCALE, {}))
+        monkeypatch.setattr(type(API), "change_nothing", lambda _api: ("POST", "/api/v1/scale", {}))
         assert cluster.start_all().refusal(state, path=path, timeout=0.2).kind == "not_settled"
         assert not cluster.get("n1", "/config/overrides")
-
-
-def test_a_state_of_april_opens_on_rc4(tmp_path):
-    with SimCluster(3) as april:
-        april.start_all()
-        april.post("n1", "/api/config", {"key": "zone", "value": "b", "nodeId": "n2"})
-        for count in (2, 3):
-            text = SHOP % ("1.0.0", "1.0.0") + "instances = %d\n" % count
-            run_without_disks(blueprint, april, content=text, stable_for=0.0)
-            path = str(tmp_path / str(count))
-            run_without_disks(state, april, state="saved", path=path, allow=["blueprint"])
-    two = saved.read(str(tmp_path / "2")).state
-    assert [f.code for f in not_restorable(two, rc4)] == ["few_instances", "node_override"]
-    assert not_restorable(two, v1) == []
-    with Members(tmp_path, artifacts="org.example").start_all() as cluster:
-        assert codes(cluster.refusal(state, path=str(tmp_path / "2"))) == ["few_instances"]
-        slice_jar(tmp_path / "cart.jar", CART)
-        cluster.task(artifact, artifact=CART, src=str(tmp_path / "cart.jar"))
-        assert "for one node: node/n2/zone" in cluster.task(state, path=path)["msg"]
-        assert cluster.blueprints() == ["org.example:shop:1.0.0"]
 
 
 @pytest.mark.lengthy
@@ -311,8 +276,6 @@ def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
         monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
         monkeypatch.setattr("aether_keeper.LOOK_SOON", 0.0)
         monkeypatch.setattr("aether.operations.session.SECOND_LOOK", 0.05)
-        monkeypatch.setattr("aether.generations.alpha.keeper.own_node.STUCK", 0.0)
-        monkeypatch.setattr("aether.generations.alpha.keeper.own_node.ALONE", 0.0)
         for keeper in hosts.keepers.values():
             with zipfile.ZipFile(Path(keeper.host.config.jar), "w") as jar:
                 jar.writestr("META-INF/MANIFEST.MF", MANIFEST)
@@ -323,13 +286,12 @@ def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
         for _round in range(3):
             assert not any(hosts.round())
         assert hosts.ending() == []
-        assert hosts.keepers["n1"].host.other_keepers()["n2"].generation == "rc4"
         cluster.start_all()
         hosts.restarted(*cluster.ids)
         hosts.settle()
         assert cluster.blueprints() == ["org.example:shop:1.0.0"]
         cluster.switch_all(slice_fail="1.1.0")
-        monkeypatch.setattr("aether.generations.rc4.api.Rc4.slice_events", lambda *_asked: [])
+        monkeypatch.setattr("aether.api.management.api.Api.slice_events", lambda *_asked: [])
         shelf = hosts.keepers["n1"].host.shelf
         cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.1.0"))
         cluster.until(lambda: not cluster.blueprints())
@@ -343,10 +305,10 @@ def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
 def test_many_notes_of_the_product_and_a_rejected_stream():
     notes = {"scaling-cooldown/org.example:cart:1.0.%d" % n: "1" for n in range(1500)}
     client = SimpleNamespace(read=lambda *_asked: Answer(200, {**notes, "a": "b"}))
-    for question in (rc4.overrides, rc4.configuration):
+    for question in (API.overrides, API.configuration):
         assert question(client, SimpleNamespace(url="n1")) == {"a": "b"}
     rejected = [{"field": "[streams.sold]", "message": "no such key"}, 7]
-    [sentence] = rc4.not_bound(Answer(200, {"rejectedStreamBindings": rejected}))
+    [sentence] = API.not_bound(Answer(200, {"rejectedStreamBindings": rejected}))
     assert "[streams.sold]" in sentence and sentence.endswith("no such key")
 
 
@@ -360,7 +322,7 @@ def test_a_slow_start_is_waited_for_and_an_endless_one_is_no_success(tmp_path, m
         assert "ACTIVATING" in cluster.refusal(deploy, auto_revert=False, **endless).message
 
 
-def test_a_member_that_lacks_a_route_is_named(tmp_path):
+def test_a_member_that_lacks_a_route_is_named(tmp_path, monkeypatch):
     with FiveMembers(tmp_path).start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0"))
         with Session(parameters(info, endpoints=cluster.endpoint_list())) as asking:
@@ -370,3 +332,8 @@ def test_a_member_that_lacks_a_route_is_named(tmp_path):
             lost = routes.read_routing(asking).lost()
         assert [(loss.member, loss.routes) for loss in lost] == [("n5", ("GET /cart/count",))]
         assert cluster.request("n5", "GET", "/cart/count", application=True).status == 404
+        monkeypatch.setattr(routes, "REACHABLE_WITHIN", 0.5)
+        assert cluster.refusal(routes_module).kind == "lost_routes"
+        assert cluster.refusal(blueprint, artifact=CART, instances=4).kind == "lost_routes"
+        cluster.switch("n5", forgets_routes=False)
+        assert not cluster.task(routes_module)["changed"]
