@@ -4,21 +4,20 @@
 
 """Which entries of slice instances are old?
 
-The product may write a state again that has passed, and show it for minutes or for ever
-(docs/product.md 5). What a node has loaded is its own word, and counts more than an entry that
-contradicts it for a while. But it also lists a slice that is still starting, so an instance counts
-as active only with evidence that its node has said so.
+The leader's entry of an instance may lag behind its node, and a stuck one stays for minutes. What a
+node has loaded is its own word, and counts more than an entry that contradicts it for a while. But
+it also lists a slice that is still starting, so an instance counts as active only if a member shows
+that.
 """
 
 from __future__ import annotations
 
 import time
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from .applications.placement import FAILED, LEAVING, LOADED
-from .applications.stale_calls import StaleCall, stale_calls
 from .model import ACTIVE, Instance, View
 
 OLD_AFTER = 20.0  # seconds for which an entry may lag behind its node
@@ -32,29 +31,19 @@ WHILE_NOT_LOADED = {"LOAD", "LOADING", FAILED}
 class Entries:
     """Remembers since when each entry has been seen.
 
-    ``notes``: artifact -> sentences about its old ones. ``started``: (artifact, node) of instances
-    that have become active, by their nodes' events. ``unproven``: nodes whose events would help.
+    ``notes``: artifact -> sentences about its old ones.
     ``contradicted``: whether a node contradicts an entry that may be true.
-    ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
-    run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
-    their nodes have unloaded them. ``lingering``: (artifact, node) of such instances that are
-    stuck in the middle of that. They count as gone. ``shown_by``: (artifact, node) of old active
-    entries whose instances do not run -> the members that show them. ``stale_calls``: what
-    follows from active entries that the leader does not have. ``unloaded``: as ``shown_by``, of
-    entries of any age that say an instance is leaving, although it has gone.
+    ``missing``: (artifact, node) of instances that a majority shows as active, but do not run.
+    ``unwanted``: artifacts that a change removes. It is enough that their nodes have unloaded them.
+    ``lingering``: (artifact, node) of such instances that are stuck in that. They count as gone.
     """
 
     def __init__(self) -> None:
         self.notes: dict[str, list[str]] = {}
-        self.started: Collection[tuple[str, str]] = ()
         self.unwanted: Collection[str] = ()
         self.lingering: set[tuple[str, str]] = set()
-        self.unproven: set[str] = set()
         self.contradicted = False
-        self.missing: dict[tuple[str, str], float] = {}
-        self.shown_by: dict[tuple[str, str], set[str]] = {}
-        self.unloaded: dict[tuple[str, str], set[str]] = {}
-        self.stale_calls: frozenset[StaleCall] = frozenset()
+        self.missing: list[tuple[str, str]] = []
         self._since: dict[Instance, float] = {}
         self._gone_at: dict[Instance, float] = {}
         self._unwanted_since: dict[str, float] = {}
@@ -68,13 +57,9 @@ class Entries:
         told = Counter(entry for view in views for entry in {*view.instances})
         self._note(told, now)
         self.notes = {}
-        self.missing = {}
-        self.unproven = set()
+        self.missing = []
         self.contradicted = False
         self.lingering = set()
-        self.shown_by = {}
-        self.unloaded = {}
-        self.stale_calls = stale_calls(views)
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         # Only a member that shows an instance of its own is asked what it has loaded.
         idle = {v.id for v in views if _shows_none_of_its_own(v)}
@@ -82,7 +67,6 @@ class Entries:
         departed = {e.node for e in told if connected and e.node not in connected}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
         shown_active = {(e.artifact, e.node) for e in told if e.state == ACTIVE}
-        self._forget_starts(loaded)
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
@@ -101,14 +85,9 @@ class Entries:
             if not is_told or state in known and not is_outdated:
                 continue
             if state == ACTIVE and 2 * count > answering:
-                self.missing[place] = age
-            if state == ACTIVE and age >= OLD_AFTER:
-                self.shown_by[place] = {view.id for view in views if entry in view.instances}
-            if state in LEAVING:
-                members = (view.id for view in views if entry in view.instances)
-                self.unloaded.setdefault(place, set()).update(members)
+                self.missing.append(place)
             is_gone = state == ACTIVE or entry.artifact in self.unwanted or entry.node in departed
-            is_proven = place in self.started if runs else is_gone
+            is_proven = is_gone and not runs
             # Only the node of an instance writes ACTIVE.
             may_be_starting = runs and place not in shown_active
             is_old = age >= OLD_AFTER and not may_be_starting
@@ -119,19 +98,8 @@ class Entries:
                 self.notes.setdefault(entry.artifact, []).append(note)
             else:
                 self.contradicted = True
-                if runs and age >= PROVEN_AFTER:
-                    self.unproven.add(entry.node)
         found = [[e for entry in v.instances for e in true.get(entry, [entry])] for v in views]
         return [replace(v, instances=tuple(entries)) for v, entries in zip(views, found)]
-
-    def _forget_starts(self, loaded: Mapping[str, Collection[str]]) -> None:
-        """Keep evidence only for entries that lag now: it says nothing of a later start."""
-        lagging = {
-            (entry.artifact, entry.node)
-            for entry in self._since
-            if entry.state != ACTIVE and entry.artifact in loaded.get(entry.node, ())
-        }
-        self.started = lagging.intersection(self.started)
 
     def _note(self, told: Collection[Instance], now: float) -> None:
         """The product may write two states of an instance in turn, for minutes."""
@@ -141,11 +109,7 @@ class Entries:
         self._gone_at = {entry: gone_at[entry] for entry in recent if entry not in told}
         self._unwanted_since = {a: self._unwanted_since.get(a, now) for a in self.unwanted}
 
-    def not_running(self, seconds: float) -> frozenset[tuple[str, str]]:
-        """The instances that have been missing for so long."""
-        return frozenset(place for place, age in self.missing.items() if age >= seconds)
-
 
 def _shows_none_of_its_own(view: View) -> bool:
     has_own = any(entry.node == view.id for entry in view.instances)
-    return view.ready and view.has_lifecycle and not has_own
+    return view.ready and not has_own

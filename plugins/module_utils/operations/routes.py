@@ -6,14 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
 from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
 from ..cluster.applications.routes import Routing, routing_of
-from ..cluster.applications.stale_calls import StaleCall
 from .applications.messages import continued
 from .applications.subscriptions import lost_subscriptions
 from .session import Session
@@ -58,15 +57,6 @@ def confirmed_routing(session: Session, timeout: float = ANNOUNCED_WITHIN) -> Ro
     session.wait(poll, timeout, longest_pause=SOON)
     session.observe()
     return read_routing(session)
-
-
-def confirmed_stale_calls(
-    session: Session, matters: Callable[[StaleCall], bool]
-) -> list[StaleCall]:
-    """Find those that last. No member is asked unless the last look shows one that matters."""
-    if not any(map(matters, session.entries.stale_calls)):
-        return []
-    return list(filter(matters, confirmed_routing(session).delivery.stale_calls))
 
 
 def check_routes(session: Session) -> None:

@@ -62,12 +62,12 @@ class Slice:
         """Whether the collection has raised the minimum, to keep the autoscaler from the slice."""
         return self.minimum > self.own_minimum
 
-    def with_count(self, count: int, minimum: int = 0) -> Slice:
-        """Return it with other numbers. A minimum that the user has written stays."""
+    def with_count(self, count: int) -> Slice:
+        """Return it with another count. A minimum that the user has written stays."""
         scaled = replace(self, instances=count, written_instances=self.own_instances)
         if not self.default_minimum:
             return scaled
-        return replace(scaled, minimum=min(count, minimum or self.minimum))
+        return replace(scaled, minimum=min(count, self.minimum))
 
 
 @dataclass(frozen=True)
@@ -114,6 +114,9 @@ class Floor:
     holds_counts: bool = True  # whether a count is also the minimum
     counts_drift: bool = False  # whether the autoscaler changes counts without a real load
 
+    def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[Finding]:
+        return few_instances(artifact, instances, minimum or 0)
+
 
 def few_instances(artifact: str, instances: int, minimum: int = 0) -> list[Finding]:
     """Refuse a count or a minimum that Aether does not take (docs/product-rc4.md 9)."""
@@ -151,8 +154,8 @@ def coordinate_findings(text: Any, where: str) -> list[str]:
 def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str], list[str]]:
     """(blueprint, findings, remarks). The blueprint is None when there are findings.
 
-    ``instances``: of a slice that names none. More than one is written into the text, so that
-    whoever reads that later finds the same.
+    ``instances``: of a slice that names none. More than one is written into the text, so a later
+    reader finds the same. Files that earlier versions have stored meant one.
     """
     if toml is None:
         why = "this Python has no TOML reader. Install the library 'tomli'."
@@ -241,15 +244,13 @@ def made_of(identity: str, slices: Sequence[Slice]) -> Blueprint:
     return replace(blueprint, text=to_toml(blueprint))
 
 
-def with_counts(
-    blueprint: Blueprint, counts: Mapping[str, int], minimums: Mapping[str, int] | None = None
-) -> Blueprint:
-    """Give some slices other numbers, as ``Slice.with_count``. The rest of the file stays.
+def with_counts(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+    """Give some slices other counts, as ``Slice.with_count``. The rest of the file stays.
 
     A file whose slices do not begin with ``[[slices]]`` is returned as it is.
     """
     changed = [
-        entry.with_count(counts[entry.artifact], (minimums or {}).get(entry.artifact, 0))
+        entry.with_count(counts[entry.artifact])
         for entry in blueprint.slices
         if entry.artifact in counts
     ]

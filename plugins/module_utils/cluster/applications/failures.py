@@ -64,14 +64,14 @@ class Event(NamedTuple):
 
     @property
     def is_race(self) -> bool:
-        """Whether the instance failed through no fault of its slice (docs/product.md 6)."""
+        """Whether the instance failed through no fault of its slice."""
         return any(cause in self.reason for cause in RACES)
 
 
 def _in_order(events: Iterable[Event]) -> Iterator[Event]:
     """By their time, without the start that is told of an instance that has failed.
 
-    Its node writes ACTIVE while it cleans up (docs/product.md 6). Only a new begin can succeed.
+    Its node may write ACTIVE while it cleans up. Only a new begin can succeed.
     """
     failed = set()
     for event in sorted(events):
@@ -115,17 +115,6 @@ def not_started(events: Iterable[Event]) -> dict[str, Event]:
     return found
 
 
-def changed_by_autoscaler(events: Iterable[Event]) -> set[str]:
-    """The artifacts whose count the autoscaler has changed, as far as members remember."""
-    return {event.artifact for event in events if event.kind in AUTOSCALED}
-
-
-def started_before(events: Iterable[Event], earlier: str, later: str) -> bool:
-    """Tell whether an instance of ``later`` has begun since the first one of ``earlier``."""
-    begun = [event.artifact for event in _in_order(events) if event.kind == BEGUN]
-    return earlier in begun and later in begun[begun.index(earlier) :]
-
-
 def lasting_failures(events: Iterable[Event]) -> list[Event]:
     """For each slice that the product does not try to start again, the last failure."""
     return [e for e in not_started(events).values() if not e.is_retried]
@@ -134,29 +123,6 @@ def lasting_failures(events: Iterable[Event]) -> list[Event]:
 def faults_in(events: Iterable[Event]) -> list[Event]:
     """Failures that are no races. A slice that cannot start makes others lose races, too."""
     return lasting_failures(event for event in events if not event.is_race)
-
-
-def deleted_on_request(events: Iterable[Event]) -> set[str]:
-    """Find the blueprints whose last request was a deletion, as far as members remember."""
-    last = {e.blueprint: e.kind for e in sorted(events) if e.kind in (APPLIED, DELETED)}
-    return {blueprint for blueprint, kind in last.items() if kind == DELETED}
-
-
-def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, str]]:
-    """(artifact, node) of instances that have become active, and have not failed since.
-
-    The product may tell a begin again for an instance that runs. It counts as such a repetition
-    if it was ``long_ago``: a slice that really starts again has failed by then, or has started
-    (docs/product.md 5). ``events``: of one member, because clocks differ.
-    """
-    started = set()
-    for event in _in_order(events):
-        is_starting = event.kind == BEGUN and event.at >= long_ago
-        if event.kind == STARTED:
-            started.add(event.instance)
-        elif event.kind == FAILED or is_starting:
-            started.discard(event.instance)
-    return started
 
 
 def short_reason(text: str) -> str:

@@ -7,11 +7,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from ...basics.findings import Finding, about
-from ...basics.names import base
 from .libraries import Library
 
 KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
@@ -88,7 +86,6 @@ class MemberSettings(NamedTuple):
 
     ``sections``: of its configuration, such as database.stock. ``access``: who may use the
     application's port: ``open``, ``api_key``, ``jwt``, or ``public`` (jwt without signing keys).
-    ``missed``: sections that it looked for before they existed. It never looks again.
     ``is_known``: False if its file could not be read, so that all this is assumed.
     """
 
@@ -120,27 +117,3 @@ def _access(values: Mapping[str, str]) -> str:
     if mode in ("none", "api_key"):
         return "open" if mode == "none" else mode
     return "api_key" if any(name.startswith(KEYS) for name in values) else "open"
-
-
-def hanging_tasks(wanted: Iterable[Manifest], active: Iterable[Manifest]) -> Iterator[Finding]:
-    """Refuse scheduled tasks on the April builds, whose nodes cannot store them.
-
-    A node skips a task that lacks its section. A version of the slice that is ``active`` with the
-    same task shows that this is so here.
-    """
-    skipped = {(base(m.artifact), task.section) for m in active for task in m.scheduled_tasks}
-    for manifest in wanted:
-        name = base(manifest.artifact)
-        tasks = [task for task in manifest.scheduled_tasks if (name, task.section) not in skipped]
-        if tasks:
-            names = ", ".join(f"{task.method} ({task.section})" for task in tasks)
-            yield about(
-                manifest.artifact,
-                "scheduled_task",
-                f"has the scheduled task {names}, and this Aether version runs none. Once a task"
-                " has its section, the slice hangs at its start, and the cluster can lose its"
-                " majority. Build the slice without scheduled tasks.",
-            )
-
-
-Needs = object

@@ -20,7 +20,6 @@ from ..report import short, some
 
 FAILED, LOADED = "FAILED", "LOADED"
 LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
-GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
 SETTLING = "Waiting for each slice to reach its number of instances."
 # Seconds for which the next slice waits for the start of an instance. A first one may take 10.
 NEXT_SLICE_AFTER = 15.0
@@ -67,7 +66,7 @@ def given_up(look: Look) -> dict[str, int]:
     """Slices that do not come to their wanted number of instances -> how many are active.
 
     The leader starts all missing instances at once, so those on their way must be enough. One that
-    only seems to be on its way, by an old entry, must not hide that (docs/product.md 5).
+    only seems to be on its way, by an old entry, must not hide that.
     A drain starts an instance before it stops one, so only those on duty can be too many.
     """
     seen, found = look.layout, {}
@@ -79,35 +78,10 @@ def given_up(look: Look) -> dict[str, int]:
     return found
 
 
-def left_alone(look: Look, artifacts: Iterable[str]) -> set[str]:
-    """Those of these slices of which the cluster starts no more instances by itself.
-
-    Empty while one of them has no active instance: its callers wait for it (docs/product.md 6).
-    """
-    names = set(artifacts)
-    have_begun = all(look.layout.active(artifact) for artifact in names)
-    return names.intersection(given_up(look)) if have_begun else set()
-
-
 def wanted_numbers(look: Look) -> dict[str, list[int]]:
     """Artifact -> [wanted instances, minimum]. The API hides the minimum without instances: 0."""
     seen = look.layout
     return {a: [n, seen.minimums.get(a, 0)] for a, n in seen.targets.items()}
-
-
-def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
-    """Slices whose wanted number the autoscaler has changed because members changed.
-
-    It takes an instance when a member is away, and adds one for a member that leaves. Then the
-    minimum is the new number, too (docs/product.md 6). ``room``: how many members stay.
-    """
-    found = {}
-    for artifact, (count, least) in wanted_numbers(look).items():
-        former = before.get(artifact, [count])[0]
-        is_capped = len(look.answering) - 1 <= count < former
-        if count == least and former <= room and (is_capped or count > room):
-            found[artifact] = count
-    return found
 
 
 def active_counts(look: Look) -> dict[str, int]:
@@ -123,19 +97,8 @@ def vanished(before: Iterable[str], now: Iterable[str]) -> list[str]:
 
 
 def not_activated(look: Look) -> list[str]:
-    """Members with an instance that is loaded, but not active.
-
-    A restart may be needed (docs/product.md 5).
-    """
+    """Members with an instance that is loaded, but not active."""
     return sorted({i.node for view in look.reliable for i in view.instances if i.state == LOADED})
-
-
-def replaced(look: Look, gone: str) -> bool:
-    """Whether every slice is active as often as there is room, and none is on ``gone``."""
-    seen = look.layout
-    if not look.reliable or seen.on(gone) or given_up(look):
-        return False
-    return all(len(seen.active(artifact)) == len(seen.hosts[artifact]) for artifact in seen.hosts)
 
 
 def only_on(look: Look, node: str) -> list[str]:

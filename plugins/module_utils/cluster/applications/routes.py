@@ -20,7 +20,6 @@ from ...basics.findings import Opening
 from ..look import Look
 from ..model import Trouble, View
 from ..report import short
-from .delivery import Delivery
 from .placement import FAILED, LEAVING, LOADED
 
 RouteTable = Mapping[str, frozenset[str]]  # route -> the members to which it is forwarded
@@ -69,10 +68,6 @@ class Routing:
     publishers: Sections = field(default_factory=dict)
     # By artifact: a sentence about the consumers and scheduled tasks that it lacks.
     unsubscribed: Mapping[str, str] = field(default_factory=dict)
-
-    @property
-    def delivery(self) -> Delivery:
-        return Delivery(self.unsubscribed)
 
     def lost(self) -> list[LostRoutes]:
         """List what each member neither runs nor can forward."""

@@ -390,10 +390,9 @@ def has_minimum(look: Look, plan: SlicePlan) -> bool:
     )
 
 
-def has_shown_minimum(look: Look, artifacts: Iterable[str], held: Mapping[str, int]) -> bool:
-    """The same without a change, by the cluster's numbers. ``held``: see ``held_slices``."""
-    slices = [replace(as_shown(look.layout, a), default_minimum=held.get(a, 0)) for a in artifacts]
-    plan = _placed(look.layout, slices)
+def has_shown_minimum(look: Look, artifacts: Iterable[str], held: object = None) -> bool:
+    """The same without a change, by the cluster's numbers."""
+    plan = _placed(look.layout, [as_shown(look.layout, artifact) for artifact in artifacts])
     return not plan.gone and has_minimum(look, plan)
 
 

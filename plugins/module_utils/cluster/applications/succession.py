@@ -11,7 +11,7 @@ the new version gets the id that runs, although Aether's own rollback needs two.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -70,17 +70,6 @@ def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[
         for number, old in enumerate(ranked, 1)
         for new in ranked[number:]
         if has_taken(new, old)
-    }
-
-
-def other_versions(documents: Sequence[Document], running: Iterable[str]) -> dict[str, str]:
-    """Slices that run in place of another version in a blueprint -> that version."""
-    named = {artifact for document in documents for artifact in document.slices}
-    return {
-        other: wanted
-        for other in set(running) - named
-        for wanted in named
-        if base(other) == base(wanted)
     }
 
 

@@ -25,7 +25,7 @@ from ..via_leader import ask, key_refusals, nobody_answers, refused, write_throu
 from .migrate import UNKNOWN, wait_for, why_failed
 from .released import Record, read_documents
 
-ARGUMENT_SPEC = options(retry=str, baseline=str, version=int, allow=[], timeout=600.0)
+ARGUMENT_SPEC = options(retry=str, timeout=600.0)
 VARIABLES = {"retry": "aether_migration_retry"}
 
 

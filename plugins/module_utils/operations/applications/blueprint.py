@@ -64,8 +64,6 @@ ARGUMENT_SPEC: Data = {
     "prune": {"type": "bool", "default": False},
     "allow": ALLOW_SPEC,
     "allow_downtime": {"type": "bool", "default": False},
-    "cli": {"type": "str"},
-    "allow_lost_routes": {"type": "bool"},
     "allow_swap": {"type": "bool", "default": False},
     "allow_unplaceable": {"type": "bool", "default": False},
     "allow_starting": {"type": "bool", "default": False},

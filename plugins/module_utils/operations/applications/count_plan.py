@@ -91,13 +91,6 @@ def plan_counts(
     return CountPlan(ruled, running, _fitted_counts(others, running, members) if shrinks else {})
 
 
-def plan_given_counts(session: Session, counts: Mapping[str, int]) -> CountPlan:
-    """Compare counts that a plan has fixed with the last look."""
-    running = session.last.layout.targets
-    deployed = {artifact: count for artifact, count in counts.items() if artifact in running}
-    return CountPlan(RuledCounts(deployed), running)
-
-
 def with_ruled_counts(
     session: Session,
     rule: CountRule,

@@ -16,12 +16,11 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.applications.count_rule import CountRule, describe_changes
 from ...cluster.applications.placement import NEXT_SLICE_AFTER
 from ...cluster.applications.slice_plan import Policy, SlicePlan, running_on
-from ...cluster.members.refusals import unsafe_to_write
 from ...cluster.report import short
 from ..routes import checking_routes
 from ..session import Session, common_result
 from ..via_leader import failing_with, write_through
-from .count_plan import RULE_SPEC, CountPlan, count_members, plan_counts, plan_given_counts, rule_of
+from .count_plan import RULE_SPEC, CountPlan, count_members, plan_counts, rule_of
 from .executor import Executor
 from .held_counts import hold_counts
 from .messages import refused
@@ -29,11 +28,7 @@ from .planning import layout_of, plan_scaling
 from .rollback import carry_out_or_roll_back
 from .slices import scale_slice
 
-ARGUMENT_SPEC = {
-    **RULE_SPEC,
-    **options(leaving=[], most_instances=0, command="ansible-playbook", has_shrunk=False),
-    "counts": {"type": "dict", "default": {}},
-}
+ARGUMENT_SPEC = {**RULE_SPEC, **options(command="ansible-playbook", has_shrunk=False)}
 # As at the end of any change of members, an instance that the product withholds is only reported.
 AFTER_CHANGE = Policy(allowed=frozenset(), accepts_minimum=True)
 WAIT = "Aether usually replaces a stuck instance by itself within six minutes. Wait for that."
@@ -43,29 +38,19 @@ NO_CHANGE = "No instance count has to change."
 
 
 def run(params: Options, session: Session) -> Data:
-    """Lower counts before members leave, or else raise them. Raises as aether_blueprint does."""
+    """Set the counts at the end of a change of members. Raises as aether_blueprint does."""
     rule = rule_of(params)
     look = session.look()
-    leaving = params["leaving"]
-    members = len(set(look.ids).difference(leaving))
-    given = {artifact: int(count) for artifact, count in params["counts"].items()}
-    if given:
-        plan = plan_given_counts(session, given)
-    else:
-        plan = plan_counts(session, rule, members, shrinks=bool(leaving) or params["has_shrunk"])
+    members = len(look.ids)
+    plan = plan_counts(session, rule, members, shrinks=params["has_shrunk"])
     scaling = _Scaling(session, plan, AFTER_CHANGE)
     scaling.advice = f"{WAIT} {RUN_SITE}\n{params['command']} pragmatica.aether.site"
-    if given:
-        scaling.advice = "The playbook continues, and looks at the counts again at its end."
     with failing_with(scaling.result):
-        if not leaving:
-            scaling.request_lower(plan.to_lower(above=0 if params["has_shrunk"] else members))
-            scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
-            # A count that was only fitted to fewer members stays the autoscaler's.
-            scaling.hold(plan.ruled.counts)
-            scaling.require_all()
-        elif not unsafe_to_write(look):  # else the end of the change lowers them
-            scaling.request_lower(plan.to_lower(), reports=True)
+        scaling.request_lower(plan.to_lower(above=0 if params["has_shrunk"] else members))
+        scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
+        # A count that was only fitted to fewer members stays the autoscaler's.
+        scaling.hold(plan.ruled.counts)
+        scaling.require_all()
     # The plan has refused these, unless the cluster was down then.
     impossible = [refusal.sentence for refusal in plan.ruled.refusals]
     return {**scaling.result(), "warnings": [*impossible, *scaling.warnings]}
@@ -122,8 +107,8 @@ class _Scaling:
         self._executors: list[Executor] = []
         self._failures: dict[str, AetherError] = {}
 
-    def request_lower(self, counts: Mapping[str, int], reports: bool = False) -> None:
-        """Send lower counts, and wait for no instance. ``reports``: print what was lowered."""
+    def request_lower(self, counts: Mapping[str, int]) -> None:
+        """Send lower counts, and wait for no instance."""
         session = self._session
         self._requested.update(counts)
         if not counts or session.check_mode:
@@ -141,10 +126,6 @@ class _Scaling:
 
         # The autoscaler may raise a count again at once, so the end of this wait is no error.
         session.wait(is_shown, SHOWN_WITHIN, longest_pause=SOON)
-        targets = session.last.layout.targets
-        lowered = {a: targets[a] for a in counts if 0 < targets.get(a, 0) < self._before[a]}
-        if reports and lowered:
-            session.say(f"Scaled down: {describe_changes(self._before, lowered)}.")
 
     def lower(self, artifact: str, count: int) -> None:
         """Wait until a slice runs its lower count. Raises AetherError if routes are lost."""

@@ -44,7 +44,7 @@ ARGUMENT_SPEC = {
     **options(check_path=str, min_healthy_time=10.0, healthy_deadline=60.0, revert_after=3.0),
     **options(migration_timeout=600.0, auto_revert=True, prune=False),
     **options(allow_downtime=False, allow_unplaceable=False, allow_starting=False),
-    **options(stand_in=True, allow_closed_routes=False, has_clients=True),
+    **options(has_clients=True),
 }
 VARIABLES = {"allow": "aether_deploy_allow"}
 

@@ -67,12 +67,6 @@ def refusals_and_warnings(
     return refusals, [with_code(cause.sentence, cause.code) for cause in by_cause(warnings)]
 
 
-def on_the_source(findings: Iterable[Finding]) -> list[Finding]:
-    """Say what to do about running slices that the next cluster could not load."""
-    remedy = "Run undeploy for its application first, and deploy the new build afterwards."
-    return [replace(finding, remedy=remedy) for finding in findings]
-
-
 def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
     """Read these slices, and those that they call, as far as the cluster has their JARs."""
     manifests: dict[str, Manifest] = {}

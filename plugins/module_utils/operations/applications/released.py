@@ -33,7 +33,6 @@ from ...saving.blueprint_files import (
     after_rollbacks,
     as_note,
     from_note,
-    held_slices,
     note_of,
 )
 from ..session import Session
@@ -124,9 +123,8 @@ def kept_file(session: Session, document: Document) -> Blueprint | None:
     return file if file and file.counts == document.slices else None
 
 
-def read_held_slices(session: Session) -> dict[str, int]:
-    """Ask for ``held_slices``. Without an answer there are none, so the shown minimums count."""
-    return held_slices(session.ask_witness(session.dialect.overrides) or {})
+def read_held_slices(session: Session) -> None:
+    return None
 
 
 def keep_file(session: Session, identity: str, text: str) -> None:

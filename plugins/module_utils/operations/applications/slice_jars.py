@@ -73,21 +73,6 @@ def stock_of(
     )
 
 
-def has_all_jars(session: Session, look: Look, node: str) -> bool:
-    """Visits only the host of ``node``. False if it cannot tell."""
-    jars = _on_disks(session, look, [node])
-    if jars is None or node not in jars.folders:
-        return False
-    jars.folders = {node: jars.folders[node]}
-    try:
-        # Also the libraries that a node does without: another host may have them.
-        libraries = [one for one in jars.libraries(look.layout.targets) if not one.is_built_in]
-        known = jars.checksums(jars.needed().union(one.artifact for one in libraries))
-    except AetherError:
-        return False
-    return all(sums.get(node) for sums in known.values())
-
-
 def provide(
     session: Session, look: Look, restarting: Collection[str] = (), new: str = ""
 ) -> list[Finding]:

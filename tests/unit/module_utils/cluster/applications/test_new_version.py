@@ -166,7 +166,7 @@ def test_lost_messages_are_announced_before_a_subscriber_is_replaced(shop, tmp_p
     [line] = [line for line in plan if line.startswith(LOST)]
     assert "switchover" in line
     assert "Messages" not in shop.run(deploy, check_mode=True, has_clients=False, **options)["msg"]
-    result = shop.run(deploy, **options)
+    shop.run(deploy, **options)
     assert (line, ["org.example:cart:1.0.0"]) in shop.said
     assert "Messages to refunds" in shop.run(blueprint, src=first, allow_swap=True)["msg"]
 

@@ -220,12 +220,11 @@ def test_refusals_read_the_same_in_check_mode_and_touch_nothing(empty):
 def test_a_key_with_too_low_a_role_is_refused_before_anything_is_touched(tmp_path):
     """Scaling takes the role OPERATOR, whole blueprints take ADMIN."""
     keys = {role: f"key-of-the-{role}" for role in ("VIEWER", "OPERATOR", "ADMIN")}
-    lines = node_secrets("", [{"key": k, "name": r.lower(), "role": r} for r, k in keys.items()])
     scaling = {"artifact": CART, "instances": 4}
     another = {"content": toml(cart=(3, 2), shop=(3, 2))}
     deletion = {"id": ID, "state": "absent"}
     with FiveMembers(tmp_path, "") as cluster:
-        cluster.environ = dict(line.split("=") for line in shlex.split(lines))
+        cluster.environ = {"AETHER_API_KEYS": ";".join(f"{k}:{r}:service:{r}" for r, k in keys.items())}
         cluster.start_all().provide(CART, SHOP)
         cluster.apply(toml(cart=(3, 2)))
         for role, request, needed in (

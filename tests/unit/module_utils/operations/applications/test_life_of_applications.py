@@ -4,9 +4,7 @@
 
 """Releases, saved states and keepers on simulated members."""
 
-import shlex
 import zipfile
-from pathlib import Path
 from types import SimpleNamespace
 
 import httpx
@@ -22,9 +20,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
     follow,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    routes as routes_module,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     settings,
     state,
@@ -32,13 +27,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    node_secrets,
-)
 from support.clusters.fakes import Session, parameters
 from support.clusters.rc4_members import (
     CART,
-    MANIFEST,
     OPEN,
     QUICK,
     SHOP,
@@ -49,7 +40,6 @@ from support.clusters.rc4_members import (
 )
 from support.files import lending_library
 from support.files.slice_jars import slice_jar
-from support.hosts.keeper_hosts import Hosts, keeper_program
 
 pytestmark = pytest.mark.usefixtures("quick_deployments")
 
@@ -68,13 +58,10 @@ def test_the_life_of_an_application_of_twenty_slices(tmp_path):
         with httpx.Client(headers={"X-API-Key": key} if key else {}, trust_env=False) as client:
             return [client.get(url).status_code for url in urls]
 
-    keys = [
-        {"key": "of-the-plays", "name": "plays", "role": "ADMIN"},
-        {"key": "of-the-desk", "name": "desk", "app_roles": ["reader", "clerk"]},
-    ]
+    keys = "of-the-plays:plays:service:ADMIN;of-the-desk:desk:reader,clerk:VIEWER"
     path, database = str(tmp_path / "state"), '[database]\nname = "lending"\n'
     with FiveMembers(tmp_path, database, slice_fail="fee-add:1.2.0") as cluster:
-        cluster.environ = dict(line.split("=") for line in shlex.split(node_secrets("", keys)))
+        cluster.environ = {"AETHER_API_KEYS": keys}
         first = cluster.start_all().task(deploy, **release("1.0.0", 1))
         (warning,) = first["remarks"]
         assert "need an API key" in warning and cluster.active() == three_of_each("1.0.0")
@@ -266,42 +253,6 @@ def test_nothing_is_restored_while_the_backup_refuses_writes(tmp_path, monkeypat
         assert not cluster.get("n1", "/config/overrides")
 
 
-@pytest.mark.lengthy
-def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
-    cluster = Members(tmp_path, artifacts="org.example")
-    with (
-        keeper_program(tmp_path / "program") as program,
-        Hosts(program, tmp_path, cluster) as hosts,
-    ):
-        monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
-        monkeypatch.setattr("aether_keeper.LOOK_SOON", 0.0)
-        monkeypatch.setattr("aether.operations.session.SECOND_LOOK", 0.05)
-        for keeper in hosts.keepers.values():
-            with zipfile.ZipFile(Path(keeper.host.config.jar), "w") as jar:
-                jar.writestr("META-INF/MANIFEST.MF", MANIFEST)
-        cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.0.0"))
-        cluster.advance(5)
-        hosts.settle()
-        cluster.kill(*cluster.ids)
-        for _round in range(3):
-            assert not any(hosts.round())
-        assert hosts.ending() == []
-        cluster.start_all()
-        hosts.restarted(*cluster.ids)
-        hosts.settle()
-        assert cluster.blueprints() == ["org.example:shop:1.0.0"]
-        cluster.switch_all(slice_fail="1.1.0")
-        monkeypatch.setattr("aether.api.management.api.Api.slice_events", lambda *_asked: [])
-        shelf = hosts.keepers["n1"].host.shelf
-        cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.1.0"))
-        cluster.until(lambda: not cluster.blueprints())
-        hosts.settle()
-        assert list(shelf.copy.state.names()) == [CART]
-        cluster.request("n1", "DELETE", "/api/v1/blueprints/org.example:shop:1.0.0")
-        hosts.settle()
-        assert not shelf.copy.state.blueprints
-
-
 def test_many_notes_of_the_product_and_a_rejected_stream():
     notes = {"scaling-cooldown/org.example:cart:1.0.%d" % n: "1" for n in range(1500)}
     client = SimpleNamespace(read=lambda *_asked: Answer(200, {**notes, "a": "b"}))
@@ -333,7 +284,4 @@ def test_a_member_that_lacks_a_route_is_named(tmp_path, monkeypatch):
         assert [(loss.member, loss.routes) for loss in lost] == [("n5", ("GET /cart/count",))]
         assert cluster.request("n5", "GET", "/cart/count", application=True).status == 404
         monkeypatch.setattr(routes, "REACHABLE_WITHIN", 0.5)
-        assert cluster.refusal(routes_module).kind == "lost_routes"
         assert cluster.refusal(blueprint, artifact=CART, instances=4).kind == "lost_routes"
-        cluster.switch("n5", forgets_routes=False)
-        assert not cluster.task(routes_module)["changed"]
