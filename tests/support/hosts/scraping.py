@@ -87,7 +87,7 @@ def configuration(**changed):
 class _Answering(BaseHTTPRequestHandler):
     def do_GET(self):
         text = json.dumps(self.server.answer).encode()
-        self.send_response(200)
+        self.send_response(200 if self.path.startswith(self.server.below) else 404)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
         self.wfile.write(text)
@@ -97,10 +97,11 @@ class _Answering(BaseHTTPRequestHandler):
 
 
 @contextmanager
-def answering_server(answer):
-    """Serve ``answer`` at every path. All members have one host, so it can be all their keepers."""
+def answering_server(answer, below="/"):
+    """Serve ``answer``. All members have one host, so this can be the keeper of each."""
     with ThreadingHTTPServer(("127.0.0.1", 0), _Answering) as server:
         server.answer = answer
+        server.below = below
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         try:
             yield server

@@ -16,7 +16,6 @@ from support.files.slice_jars import slice_jar
 
 CART = "org.example:cart:1.0.0"
 SHOP = f'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "{CART}"\ninstances = 3\n'
-OPEN = 'security_mode = "none"\n'
 
 
 class Shop(Cluster):
@@ -24,13 +23,16 @@ class Shop(Cluster):
     def ids(self):
         return list(self.runs)
 
-    def deploy(self, folder, *manifest):
-        """Start three instances of the cart, which serves /cart."""
+    def apply(self, folder, *manifest):
+        """Ask for three instances of the cart, which serves /cart."""
         routes = [("GET", "/cart", "public")]
         jar = slice_jar(folder / "cart.jar", CART, (), routes, more=manifest).read_bytes()
         for name in self.ids:
             self.disks[name].files[f"{REPOSITORY}/{path_of(CART)}"] = jar
         self.post("/blueprints", SHOP)
+
+    def deploy(self, folder, *manifest):
+        self.apply(folder, *manifest)
         self.until(lambda: len(self.serving()) == 3)
 
     def post(self, path, body=b""):

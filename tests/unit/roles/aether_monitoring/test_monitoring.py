@@ -33,7 +33,7 @@ from support.hosts.scraping import (
     watch,
 )
 from support.hosts.watching import lay_out
-from support.hosts.watching_shop import CART, SHOP, Shop, shop
+from support.hosts.watching_shop import CART, Shop, shop
 from support.plays.status_results import SAVED
 
 pytestmark = pytest.mark.lengthy
@@ -145,10 +145,10 @@ def test_lost_routes_are_counted_by_member(exporter, tmp_path):
     assert lost == {node: node == forgetting for node in lost}
 
 
-def test_a_slice_without_an_instance_and_then_its_removed_blueprint(exporter):
-    with shop() as cluster:
+def test_a_slice_without_an_instance_and_then_its_removed_blueprint(exporter, tmp_path):
+    with shop(slice_fail="cart", leader_owns_events=True, time_factor=1.0) as cluster:
         watcher = watch(exporter, cluster)
-        cluster.post("/blueprints", SHOP)  # no member has its JAR
+        cluster.apply(tmp_path)
         numbers = scrape(exporter, watcher)
         assert numbers("aether_slice_active_instances", artifact=CART) == 0
         assert numbers("aether_slice_wanted_instances", artifact=CART) == 3

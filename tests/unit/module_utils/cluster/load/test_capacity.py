@@ -489,28 +489,27 @@ def test_the_hosts_measurement_counts_only_without_counters(three):
 # --- in the plans ---------------------------------------------------------------------------------
 
 
-def test_a_plan_that_stops_members_is_refused_where_the_rest_would_be_overloaded(formed):
-    site = formed(5, cpu=0.5)
-    result = planned(site, "restart")
-    assert result["plan"]["refusals"] == []
-    assert result["capacity"]["advice"]["action"] == "hold" and result["capacity"]["table"]
-    for name in site.names:
-        site.world.switch(name, cpu=0.8)
-    for change, options in (("restart", {}), ("remove", {"remove": ["n4", "n5"]})):
-        with pytest.raises(AetherError, match="would use 1.. % of .* aether_allow_overload=true"):
-            planned(site, change, **options)
-        assert planned(site, change, allow_overload=True, **options)["plan"]["steps"]
-    assert "capacity" not in planned(site, "start"), "where nothing is to do nobody is measured"
+def planned(cluster, change, new=(), **options):
+    names = [*cluster.ids, *new]
+    hosts = [host(cluster, name, active=name not in new) for name in names]
+    return run(plan_info, cluster, ids=names, change=change, hosts=hosts, **options)
 
 
-def planned(site, change, **options):
-    return site.task(plan_info, change=change, hosts=list(map(site.host, site.names)), **options)
+def test_a_plan_that_stops_members_is_refused_where_the_rest_would_be_overloaded():
+    with shop(size=5, cpu=0.5) as cluster:
+        capacity = planned(cluster, "restart")["capacity"]
+        assert capacity["advice"]["action"] == "hold" and capacity["table"]
+        cluster.set(cpu=0.8)
+        for change, options in (("restart", {}), ("remove", {"remove": ["n4", "n5"]})):
+            with pytest.raises(AetherError, match="would use 1.. % .* aether_allow_overload=true"):
+                planned(cluster, change, **options)
+            assert planned(cluster, change, allow_overload=True, **options)["plan"]["steps"]
+        assert "capacity" not in planned(cluster, "start"), "without steps nobody is measured"
 
 
-def test_growing_is_never_refused_for_its_load_and_new_nodes_are_not_missed(formed):
-    site = formed(3, cpu=0.95)
-    site.names += ["n4", "n5"]
-    result = planned(site, "add")
+def test_growing_is_never_refused_for_its_load_and_new_nodes_are_not_missed():
+    with shop(cpu=0.95) as cluster:
+        result = planned(cluster, "add", new=["n4", "n5"])
     assert result["plan"]["new"] == ["n4", "n5"]
     assert [member["node"] for member in result["capacity"]["members"]] == ["n1", "n2", "n3"]
     assert result["capacity"]["advice"]["nodes"] == 5

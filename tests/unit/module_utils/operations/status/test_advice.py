@@ -426,6 +426,7 @@ def lose_the_blueprint(apps):
 def bad_version(apps):
     lose_the_blueprint(apps)
     yield
+    apps.release = apps.cluster.build("1.0.0")
 
 
 @case("removed_but_saved", Applications)
@@ -445,12 +446,13 @@ def further_instances_fail(apps):
     apps.release = apps.cluster.build("1.1.0")
 
 
-@case("given_up", Applications)
-def leader_places_no_instance(apps):
-    with mock.patch("simrc4.slices.place"):
-        apps.scale(4)
-        yield
-    apps.scale(3)
+@case("given_up", replacements_get_slices=False)
+def new_process_gets_no_instance(nodes):
+    nodes.site.crash("n3")
+    nodes.world.advance(200)
+    yield
+    nodes.world.switch(nodes.site.leader(), replacements_get_slices=True)
+    nodes.world.advance(30)
 
 
 @case("no_room")
@@ -779,7 +781,7 @@ def drop_in_with_a_variable(nodes):
 
 @case("left_behind")
 def port_changed(nodes):
-    nodes.wanted["ports"] = {"aether_app_http_port": 8070, "aether_keeper_port": 1}
+    nodes.wanted["ports"] = {"aether_app_http_port": 8070, "aether_keeper_port": 1, "aether_management_port": 8080}
     yield from on_n2(nodes, configured_ports={"aether_app_http_port": 1})
 
 

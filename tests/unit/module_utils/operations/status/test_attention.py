@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.comparison import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.comparison import (  # noqa: E501
     merged,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
@@ -27,7 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.lost_members import (  # noqa: E501
     without_effects,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.member_advice import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.member_advice import (  # noqa: E501
     of_members,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from

@@ -135,9 +135,9 @@ def test_an_unwell_cluster_is_told_and_waited_for():
 
 
 def test_a_removed_blueprint_is_named_with_the_reason(tmp_path):
-    with shop(slice_fail="cart") as cluster:
-        with pytest.raises(TimeoutError):
-            cluster.deploy(tmp_path)
+    with shop(slice_fail="cart", leader_owns_events=True) as cluster:
+        cluster.apply(tmp_path)
+        cluster.until(lambda: not cluster.get("n1", "/blueprints"))
         result = run(info, cluster)
     (removed,) = result["removed_blueprints"]
     assert (removed["id"], removed["artifact"]) == ("org.example:shop:1.0.0", CART)

@@ -91,7 +91,7 @@ def test_seats_that_are_open(cluster):
 
 
 def test_running_nodes_of_april_are_refused_with_the_way(cluster):
-    with answering_server({"status": "UP", "nodeId": "n1"}) as node:
+    with answering_server({"status": "UP", "nodeId": "n1"}, "/health/live") as node:
         endpoints = [f"n1=http://127.0.0.1:{node.server_port}"]
         with pytest.raises(AetherError, match="n1 runs Aether 1.0.0-alpha or the April") as refusal:
             task(info, cluster, endpoints=endpoints)
