@@ -48,12 +48,12 @@ class Keepers:
             self.seen["n2"] = [replace(b, passed=False) if b.is_checking else b for b in own]
         return {"changed": True}
 
-    def outcome(self, state, wait=True, new=False, required=True, **settings):
+    def outcome(self, state, wait=True, new=False, **settings):
         """The code of the error, or "ok"."""
         graceful = {"mark": "/mark", "keeper_port": "9186", **settings}
         params = {"name": "n2", "state": state, "graceful": graceful, "wait": wait, "new": new}
         try:
-            balancer.run({"notes": [], "required": required, **params}, self.session)
+            balancer.run({"notes": [], **params}, self.session)
         except AetherError as error:
             self.session.say(error.message)
             return error.kind

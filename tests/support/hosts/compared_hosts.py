@@ -7,11 +7,12 @@
 from __future__ import annotations
 
 import shlex
-from dataclasses import replace
 
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
     NodeFiles,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
@@ -24,11 +25,14 @@ UNIT, TOML = "/etc/systemd/system/aether.service", "/etc/aether/aether.toml"
 
 def as_written(name, peers, variables):
     """What _aether_host_info tells of a node that runs with these variables."""
-    step = replace(NO_STEP, node=name, entries=peers, repositories=["local", "builtin"])
+    step = MemberStep.from_data(
+        {"node": name, "entries": peers, "repositories": ["local", "builtin"]}
+    )
     files = NodeFiles(variables, step)
     line = files.unit().partition("\nExecStart=")[2].partition("\n")[0]
     seen = {
         "peers": peers,
+        "has_launcher": True,
         "command": running.without_secrets(shlex.split(line.replace("%%", "%").replace("$$", "$"))),
         "running_jar": "/opt/aether/releases/%s/aether-node.jar" % RELEASE,
         "default_group": "aether",

@@ -90,9 +90,8 @@ class Site:
 
     # --- what a user types
 
-    def plan(self, change="start", **options):
-        hosts = [self.host(name) for name in self.names]
-        return self.task(plan_info, change=change, hosts=hosts, **options)["plan"]
+    def plan(self, change="start", hosts=None, **options):
+        return self.task(plan_info, change=change, hosts=hosts or self.hosts(), **options)["plan"]
 
     def play(self, change="start", **options):
         """Returns the results of the steps. Raises AetherError."""
@@ -140,7 +139,7 @@ class Site:
         if operation not in self._defaults:
             needed = {"change": "start"} if operation is plan_info else {}
             self._defaults[operation] = parameters(operation, **needed)
-        endpoints = ["%s=http://%s:8080" % (name, name) for name in self.names]
+        endpoints = [f"{name}=http://{name}:8080" for name in self.names]
         params = {**self._defaults[operation], "endpoints": endpoints, **options}
         on_host = partial(self._run, check_mode=check_mode)
 
@@ -214,6 +213,9 @@ class Site:
 
     def machine_of(self, member):
         return member
+
+    def hosts(self):
+        return [self.host(name) for name in self.names]
 
     def host(self, name):
         """As plugin_utils/hosts/facts.py has it."""

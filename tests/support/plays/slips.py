@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from support.plays.machines import Entry
 
 RUNS, STOPPED, DEAD = "runs", "stopped", "dead"
-WITHOUT_NAMES = ("status", "site", "deploy", "rolling_restart", "upgrade", "add_node")
+WITHOUT_NAMES = ("status", "site", "rolling_restart", "upgrade", "add_node")
 
 
 def unchanged(plays, concerned):
@@ -124,7 +124,7 @@ class Slip:
     def commands(self):
         """Each playbook, with and without the options that a hurried reader would add.
 
-        A missing name is refused whatever the edit is. Only a change by one member is even.
+        A missing name is refused whatever the edit is.
         """
         names = [self.host_of(member) for member in self.concerned]
         ids = ",".join(names)
@@ -137,16 +137,7 @@ class Slip:
         if self.by_host:
             return naming
         without_names = ("remove_node", "replace_node") if self.edit is unchanged else ()
-        allowing_even = [
-            "add_node -e aether_allow_even=true",
-            f"{remove} -e aether_remove_dead=true -e aether_allow_even=true",
-        ]
-        return [
-            *without_names,
-            *(allowing_even if self.count == 1 else ()),
-            *WITHOUT_NAMES,
-            *naming,
-        ]
+        return [*without_names, *WITHOUT_NAMES, *naming]
 
 
 @dataclass(frozen=True)
@@ -203,10 +194,10 @@ SLIPS = [
 BY_HOST = [replace(slip, by_host=True) for slip in SLIPS]
 # Each with the number of steps that its plan has.
 CHANGES = [
-    Interruption(3, added, 2, RUNS, earlier="add_node", steps=6),
-    Interruption(3, added, 2, RUNS, earlier="add_node", steps=6, then=other_new_host),
-    Interruption(3, added, 2, RUNS, earlier="add_node", steps=6, then=lost_new_host),
-    Interruption(5, unchanged, 2, RUNS, earlier="remove_node -e aether_remove=n4,n5", steps=5),
+    Interruption(3, added, 2, RUNS, earlier="add_node", steps=2),
+    Interruption(3, added, 2, RUNS, earlier="add_node", steps=2, then=other_new_host),
+    Interruption(3, added, 2, RUNS, earlier="add_node", steps=2, then=lost_new_host),
+    Interruption(5, unchanged, 2, RUNS, earlier="remove_node -e aether_remove=n4,n5", steps=2),
     Interruption(3, unchanged, 1, RUNS, earlier="rolling_restart", steps=3),
     Interruption(3, unchanged, 1, RUNS, earlier="upgrade", steps=3),
     Interruption(
@@ -215,7 +206,7 @@ CHANGES = [
         1,
         DEAD,
         earlier="replace_node -e aether_replace=n3 -e aether_confirm_dead=n3",
-        steps=3,
+        steps=1,
     ),
 ]
 INTERRUPTIONS = [

@@ -25,7 +25,7 @@ from .health_checks import HealthChecks
 
 ARGUMENT_SPEC = {
     **required(name="str", graceful="dict"),
-    **options(state=("out", "in"), wait=True, new=False, required=True),
+    **options(state=("out", "in"), wait=True, new=False),
     **options("dict", notes=[]),
 }
 STAYS_IN = ("last_in_balancer", "not_in_balancer")  # codes with which leaving is refused

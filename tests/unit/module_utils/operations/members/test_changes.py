@@ -20,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     node,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from support.plays.planning import running_site
 from support.plays.rc4_plays import Killed, Site
 
 ORDERS = "entity:orders"
@@ -585,3 +586,17 @@ def test_the_launcher_is_held_before_a_scale_retires_its_node(formed, monkeypatc
     monkeypatch.setattr(site.world, "request", note_hold)
     site.step(last)
     assert holds == [True]
+
+
+def test_a_check_fails_if_a_blueprint_goes_while_it_waits_for_instances(monkeypatch):
+    site = running_site(has_slice=True)
+    wait_for_instances = quorum_check.wait_for_instances
+
+    def remove_and_wait(*arguments):
+        site.world.request("n1", "DELETE", "/api/v1/blueprints/org.example:shop:1.0.0")
+        site.world.advance(10)
+        return wait_for_instances(*arguments)
+
+    assert site.task(quorum_check, settle_timeout=2.0)["settled"]
+    monkeypatch.setattr(quorum_check, "wait_for_instances", remove_and_wait)
+    assert failure(site.task, quorum_check, settle_timeout=2.0).kind == "not_settled"

@@ -2,18 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A cluster of 1.0.0-rc4 that lacks a member or a host, or whose nodes do not become ready."""
+"""A cluster that lacks a member or a host, or whose nodes do not become ready."""
 
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.rc4_api import rc4
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+    FEWEST_INSTANCES,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.rollback import (
     Former,
     plan_rollback,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.rc4_node import Node
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
     deploy,
@@ -105,7 +106,7 @@ def test_a_count_that_is_capped_while_a_member_is_away_is_saved_as_wanted(tmp_pa
 @pytest.mark.parametrize(("count", "minimum", "wanted"), [(2, 2, 3), (4, 5, 5), (4, 3, 4)])
 def test_no_count_is_lower_than_aether_takes(count, minimum, wanted):
     shown = State((Kept("org.example:shop:1.0.0", (Part(CART, 5, minimum),)),), {CART: count})
-    assert with_lowest_counts(shown, rc4.FLOOR).counts == {CART: wanted}
+    assert with_lowest_counts(shown, FEWEST_INSTANCES).counts == {CART: wanted}
 
 
 # --- hosts that do not answer
@@ -216,8 +217,8 @@ def test_young_founders_get_their_time():
 def test_a_rollback_has_three_founders_if_the_others_can_join(formed, has_launcher, founders):
     site = formed(5)
     entries = tuple(f"{name}:{name}:8090" for name in site.names)
-    noted = {n: Former(n, entries, "", "rc4", "old", True, 1.0, has_launcher) for n in site.names}
-    steps = Node().once_more(plan_rollback(noted, site.names), site.ids())
+    noted = {n: Former(n, entries, "", "old", True, 1.0, has_launcher) for n in site.names}
+    steps = plan_rollback(noted, site.names, site.ids())
     assert [step.action for step in steps].count("form") == founders
 
     site.shut_down(*site.names)

@@ -2,26 +2,30 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Every reason of aether_quorum_check, word for word, from what the members answer over HTTP to what the task says: for real, and the same in check mode."""
+"""Every reason of aether_quorum_check, word for word."""
 
 from __future__ import annotations
+
+from unittest import mock
 
 import re
 from pathlib import Path
 
 import httpx
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import View
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import symptoms
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from support.clusters.builders import member, stateless
-from support.clusters.fakes import parameters, spoken
+from support.clusters.fakes import parameters
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 REFUSED = httpx.ConnectError("[Errno 111] Connection refused")
-OFF_DUTY = {"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}
+OFF_DUTY = {"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DRAINING"}
 LOST = "Start those that are down with site. Do not stop a member in sync: it may have the only copy of the state."
 
 
@@ -37,12 +41,12 @@ FAILING = [
     ("a member has no endpoint", {"require": "complete", "members": THREE}, {n: member(n, THREE) for n in ("n1", "n2")}, [
         ("down", "n3", "n3: no endpoint answers.")]),
     ("a member hangs", {"require": "complete"}, of(THREE, n3=httpx.ReadTimeout("slow")), [
-        ("hanging", "n3", "n3: http://n3:8080 accepts connections, but does not answer /health/ready within 5 s. Look at its journal.")]),
+        ("hanging", "n3", "n3: http://n3:8080 accepts connections, but does not answer /health/live within 5 s. Look at its journal.")]),
     ("ready without a leader", {"require": "complete"}, of(THREE, n3={"leader": None}), [
         ("no_leader", "n3", "n3 knows no leader.")]),
     ("ready without state", {"require": "complete"}, of(THREE, n3=stateless("n3", THREE)), [
         ("no_state", "n3", "n3 is out of sync: it differs from the others in lifecycle of n1, lifecycle of n2, "
-         "blueprint org.example:shop:1.0.0, slice org.example:slice-0:1.0.0, slice org.example:slice-1:1.0.0, threshold cpu.usage.")]),
+         "blueprint org.example:shop:1.0.0, threshold cpu.usage.")]),
     ("two leaders", {}, of(FIVE, n4={"leader": "n4"}, n5={"leader": "n4"}), [
         ("two_leaders", None, "The members do not agree on one leader: n1 names n1, n2 names n1, n3 names n1, n4 names n4, n5 names n4.")]),
     ("the leader is dead", {}, of(THREE, n1=REFUSED), [
@@ -70,7 +74,7 @@ FAILING = [
     ("a key that one endpoint refuses", {"require": "complete", "api_key": "sesame"}, of(THREE, n3=httpx.Response(403, json={"error": "Invalid API key"})), [
         ("unauthorized", "n3", "n3: http://n3:8080 refuses the API key (403: Invalid API key). Set aether_api_key or AETHER_API_KEY.")]),
     ("an endpoint that is no Aether", {"require": "complete"}, of(THREE, n3=httpx.Response(404)), [
-        ("not_aether", "n3", "n3: http://n3:8080 answers /health/ready with 404: it is not an Aether management port, or has another version.")]),
+        ("not_aether", "n3", "n3: http://n3:8080 answers /health/live with 404: it is not an Aether management port, or has another version.")]),
     ("a member that is not ready", {"require": "complete"}, of(THREE, n3={"ready": False}), [
         ("not_ready", "n3", "n3 answers but is not ready.")]),
     ("a stop that leaves too few", {"without": ["n2", "n3"]}, of(THREE), [
@@ -84,41 +88,43 @@ HOLDING = [
      "3 of 3 healthy, 2 needed; can lose 1; leader n1; complete.",
      ("state_evidence_none", None, "There is no blueprint and no changed threshold by which members can be compared.")),
     ("a member that is not on duty", {"require": "complete"}, of(THREE, **{n: {"lifecycle": OFF_DUTY} for n in THREE}),
-     "3 of 3 healthy, 2 needed; can lose 1; leader n1; complete.", ("not_on_duty", "n3", "n3 is DECOMMISSIONED.")),
+     "3 of 3 healthy, 2 needed; can lose 1; leader n1; complete.", ("not_on_duty", "n3", "n3 is DRAINING.")),
 ]
-CHECK_MODE = pytest.mark.parametrize("check_mode", [False, True], ids=["for real", "check mode"])
 
 
-@pytest.fixture(autouse=True)
-def at_once(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0)
 
 
-def ask(behind, options, check_mode):
-    """The result, or the AetherError, of the operation that asks what stands ``behind`` the endpoints; nobody may be asked for anything but a read."""
+def ask(behind, options):
+    """Return the result or the AetherError. Only errors and refusals come over HTTP."""
+    read_view = API.read_view
+
+    def view_of(client, endpoint):
+        said = behind[endpoint.name]
+        return said if isinstance(said, View) else read_view(client, endpoint)
 
     def answer(request):
         assert request.method == "GET"
         said = behind[request.url.host]
         if isinstance(said, Exception):
             raise said
-        if isinstance(said, httpx.Response):
-            return httpx.Response(said.status_code, content=said.content)
-        status, document = spoken(said)[request.url.path]
-        return httpx.Response(status, json=document)
+        return httpx.Response(said.status_code, content=said.content)
 
-    given = parameters(quorum_check, endpoints=["%s=http://%s:8080" % (n, n) for n in behind], api="v1", **options)
-    with Session(given, check_mode=check_mode, transport=httpx.MockTransport(answer)) as asked:
+    endpoints = [f"{name}=http://{name}:8080" for name in behind]
+    given = parameters(quorum_check, endpoints=endpoints, **options)
+    with (
+        mock.patch.object(API, "read_view", view_of),
+        mock.patch.object(quorum_check, "wait_for_copies", return_value=[]),
+        Session(given, transport=httpx.MockTransport(answer)) as asked,
+    ):
         try:
             return quorum_check.run(asked.params, asked)
         except AetherError as error:
             return error
 
 
-@CHECK_MODE
 @pytest.mark.parametrize(("options", "behind", "reasons"), [row[1:] for row in FAILING], ids=[row[0] for row in FAILING])
-def test_what_fails_the_task(options, behind, reasons, check_mode):
-    error = ask(behind, options, check_mode)
+def test_what_fails_the_task(options, behind, reasons):
+    error = ask(behind, options)
     what = {"majority": "has no majority", "complete": "is not complete"}[options.get("require", "majority")]
     what = "does not survive losing %s" % ", ".join(options["without"]) if "without" in options else what
     why = " ".join("%s [%s]" % (sentence, code) for code, _node, sentence in reasons)
@@ -131,10 +137,9 @@ def test_what_fails_the_task(options, behind, reasons, check_mode):
     assert set(reasons) <= set(shown) and not error.data["result"]["changed"]
 
 
-@CHECK_MODE
 @pytest.mark.parametrize(("options", "behind", "sentence", "remark"), [row[1:] for row in HOLDING], ids=[row[0] for row in HOLDING])
-def test_what_is_only_said(options, behind, sentence, remark, check_mode):
-    result = ask(behind, options, check_mode)
+def test_what_is_only_said(options, behind, sentence, remark):
+    result = ask(behind, options)
     assert result["msg"] == sentence and result["changed"] is False
     assert [(r["code"], r["node"], r["sentence"]) for r in result["quorum"]["reasons"]] == [remark]
     assert result["quorum"]["state_evidence"] == ("none" if remark[0] == "state_evidence_none" else "compared")

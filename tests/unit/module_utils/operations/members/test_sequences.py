@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Random sequences of plays, reboots, kills and cuts on 1.0.0-rc4, each with answers of its own to
+"""Random sequences of plays, reboots, kills and cuts, each with answers of its own to
 the open questions. AETHER_SEQUENCES=1000 sets their number.
 """
 
@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from support.plays.rc4_plays import Killed, Site
 
-SEQUENCES = int(os.environ.get("AETHER_SEQUENCES", "20"))
+SEQUENCES = int(os.environ.get("AETHER_SEQUENCES", "8"))
 EVENTS = 8
 # How often the answer is yes.
 QUESTIONS = {

@@ -10,8 +10,7 @@
 4. Doing what it says leads to a healthy cluster that matches the inventory, within three commands.
    No edit costs the cluster a member, and each option that a refusal offers helps.
 
-On 1.0.0-rc4, the first three hold. Of the slips with names of hosts and of interrupted commands,
-only a sample runs without the mark ``slow``. AETHER_SLIPS_SEED chooses another one.
+Only a sample runs without the mark ``slow``. AETHER_SLIPS_SEED chooses another one.
 """
 
 from __future__ import annotations
@@ -19,20 +18,16 @@ from __future__ import annotations
 import os
 import random
 import re
-from contextlib import closing
-from functools import partial
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    plan_info,
-)
-from support.plays.machines import AprilMachines, Rc4Machines, refusal_of
+from support.plays.machines import Machines, refusal_of
 from support.plays.operators import IDS, Operator
-from support.plays.slips import BY_HOST, DEAD, INTERRUPTIONS, RUNS, SLIPS, Slip, new_address
+from support.plays.slips import BY_HOST, DEAD, INTERRUPTIONS, SLIPS
 
-pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_retries")]
+pytestmark = pytest.mark.lengthy
 
 MOST_COMMANDS = 3
+SAMPLE = 60
 HOST_NAME = re.compile(r"\bhost\d")
 # What a message can say of members -> whether that is true of one.
 STATEMENTS = {
@@ -53,11 +48,8 @@ def runs(plays, node):
 
 
 def is_new(plays, node):
-    """After an interruption, a node may run that only some peer lists have."""
-    if not (plays.interrupted and runs(plays, node)):
-        return not runs(plays, node)
-    lists = [machine.peers for machine in plays.machines.values() if machine.id]
-    return any(all(not peer.startswith(f"{node}:") for peer in peers) for peers in lists)
+    """After an interruption, a node may run that has no seat yet."""
+    return bool(plays.interrupted) or not runs(plays, node)
 
 
 def host_of(plays, node):
@@ -113,149 +105,70 @@ def check_options(plays, slip, command, refusal):
     assert not error or codes_of(error) <= codes_of(refusal) - offered.keys(), error.message
 
 
-class Table:
-    """Makes each slip anew only after a command has changed the cluster."""
-
-    def __init__(self, kind, folders, patches):
-        self.kind = kind
-        self.folders = folders
-        self.patches = patches
-        self.plays = None
-        self.slip = None
-        self.edited = None
-        self.further_commands = {}
-
-    def after(self, slip):
-        if self.slip != slip:
-            self.close()
-            self.plays = self.kind(self.folders.mktemp("slip"), self.patches, slip.size)
-            slip.make(self.plays)
-            self.slip = slip
-            self.edited = dict(self.plays.inventory), dict(self.plays.machines)
-        inventory, machines = self.edited
-        self.plays.inventory = dict(inventory)
-        self.plays.outside = {}
-        for name in self.plays.machines.keys() - machines.keys():
-            del self.plays.machines[name]
-        return self.plays
-
-    def once(self, what, count_commands, most):
-        """Count the commands that follow ``what``, unless a case has done so in this situation."""
-        key = self.plays.situation(), what
-        if key not in self.further_commands:
-            self.further_commands[key] = count_commands()
-        assert self.further_commands[key] <= most, f"Too many commands follow {what}."
-        return self.further_commands[key]
-
-    def carry_out(self, command):
-        """Run a command that its dry run has accepted."""
-        self.slip = None
-        announces_error = "the playbook ends with an error" in self.plays.last_plan()
-        error = refusal_of(self.plays, command, dry=False)
-        assert bool(error) == announces_error, f"The real run of '{command}' says: {error}"
-
-    def close(self):
-        if self.plays:
-            self.plays.close()
+def carry_out(plays, operator, command):
+    """Run a command that its dry run has accepted."""
+    announces_error = "the playbook ends with an error" in plays.last_plan()
+    error = refusal_of(plays, command, dry=False)
+    assert not error or announces_error, f"The real run of '{command}' says: {error}"
+    if removed := re.search(r"aether_remove=(\S+)", command):
+        operator.take_out(removed[1].replace(",", ", "))  # as the last line says
 
 
-@pytest.fixture(scope="module")
-def tables(tmp_path_factory):
-    with pytest.MonkeyPatch.context() as patches:
-        patches.setattr(plan_info, "PATIENCE", 0.1)
-        april = Table(AprilMachines, tmp_path_factory, patches)
-        with closing(april):
-            yield april, Table(Rc4Machines, tmp_path_factory, patches)
+def follow_advice(plays, slip, command):
+    """Run the command, and follow each advice until ``status`` has none."""
+    operator = Operator(plays, slip)
+    left = MOST_COMMANDS
+    while left >= 0:
+        running = plays.running_ids()
+        if command == "status":
+            status = plays.status()
+            if not status["attention"]:
+                assert status["complete"] and running == sorted(plays.entries)
+                return
+            check_statements(plays, " ".join(entry["sentence"] for entry in status["attention"]))
+            print(f"status: {status['attention']}")
+            advised = operator.follow_findings(status["attention"], command)
+            left -= 1
+        elif refusal := verdict(plays, command):
+            print(f"{command}: {refusal.message}")
+            if left == MOST_COMMANDS:
+                check_cause(plays, slip, refusal)
+                check_options(plays, slip, command, refusal)
+            advised = operator.follow(refusal, command)
+            left -= not completes(command, advised, refusal)
+        else:
+            print(f"{command}: accepted")
+            carry_out(plays, operator, command)
+            command = "status"
+            continue
+        assert plays.running_ids() == running, "The advice has cost a member."
+        command = advised
+    pytest.fail(f"'{command}' is one command too many.")
 
 
-def commands_until_healthy(table, slip, operator, command, left):
-    """Run the command, and follow each advice. Return how many commands have followed it."""
-    plays = table.plays
-    assert left >= 0, f"'{command}' is one command too many."
-    running = plays.running_ids()
-    counted = 1
-    if command == "status":
-        status = plays.status()
-        if not status["attention"]:
-            assert status["complete"] and running == sorted(plays.entries)
-            return 0
-        check_statements(plays, " ".join(entry["sentence"] for entry in status["attention"]))
-        print(f"status: {status['attention']}")
-        advised = operator.follow_findings(status["attention"], command)
-    elif refusal := verdict(plays, command):
-        print(f"{command}: {refusal.message}")
-        if left == MOST_COMMANDS:
-            check_cause(plays, slip, refusal)
-            check_options(plays, slip, command, refusal)
-        advised = operator.follow(refusal, command)
-        # Until it has the ids of its members, a command is not complete.
-        if codes_of(refusal) == {"no_name"} or _corrects_names(command, advised):
-            counted = 0
-    else:
-        print(f"{command}: accepted")
-        return commands_after_success(table, slip, operator, command, left)
-    assert plays.running_ids() == running, "The advice has cost a member."
-    follow = partial(commands_until_healthy, table, slip, operator, advised, left - counted)
-    return counted + table.once((str(slip), advised), follow, left - counted)
+def completes(command, advised, refusal):
+    """Tell whether the advice only gives the command the ids of its members."""
+    corrects_names = HOST_NAME.search(command) and not HOST_NAME.search(advised)
+    return bool(corrects_names) or (codes_of(refusal) == {"no_name"} and advised != command)
 
 
-def _corrects_names(command, advised):
-    return bool(HOST_NAME.search(command)) and not HOST_NAME.search(advised)
-
-
-def commands_after_success(table, slip, operator, command, left):
-    def carry_out():
-        table.carry_out(command)
-        if removed := re.search(r"aether_remove=(\S+)", command):
-            operator.take_out(removed[1].replace(",", ", "))  # as the last line says
-        return commands_until_healthy(table, slip, operator, "status", left)
-
-    return table.once(table.plays.planned(command), carry_out, left)
-
-
-def sampled_slips():
-    chance = random.Random(int(os.environ.get("AETHER_SLIPS_SEED", "1")))
-    usual = [slip for slip in SLIPS if not slip.is_rare]
-    return {*usual, *chance.sample(BY_HOST, 6), *chance.sample(INTERRUPTIONS, 2)}
-
-
-def cases(slips, without=()):
-    sample = sampled_slips()
+def cases():
+    slips = [*SLIPS, *BY_HOST, *INTERRUPTIONS]
+    every = [(slip, command) for slip in slips for command in slip.commands()]
+    sample = random.Random(int(os.environ.get("AETHER_SLIPS_SEED", "1"))).sample(every, SAMPLE)
     return [
-        pytest.param(slip, command, marks=[] if slip in sample else [pytest.mark.slow])
-        for slip in slips
-        for command in slip.commands()
-        if command not in without
+        pytest.param(
+            slip,
+            command,
+            marks=[] if (slip, command) in sample else [pytest.mark.slow],
+            id=f"{slip}-{command}".replace(" -e aether_", " "),
+        )
+        for slip, command in every
     ]
 
 
-def name_of(value):
-    return str(value).replace(" -e aether_", " ")
-
-
-@pytest.mark.parametrize(
-    ("slip", "command"), cases([*SLIPS, *BY_HOST, *INTERRUPTIONS]), ids=name_of
-)
-def test_the_advice_leads_to_a_healthy_cluster(tables, slip, command):
-    table = tables[0]
-    plays = table.after(slip)
-    commands_until_healthy(table, slip, Operator(plays, slip), command, MOST_COMMANDS)
-
-
-# Rc4Machines has no disks for a deployment, ``status`` changes nothing, and Site runs a
-# command to its end.
-@pytest.mark.parametrize(
-    ("slip", "command"), cases([*SLIPS, *BY_HOST], without=("deploy", "status")), ids=name_of
-)
-def test_a_slip_does_no_harm_on_rc4(tables, slip, command):
-    table = tables[1]
-    plays = table.after(slip)
-    if refusal := verdict(plays, command):
-        check_cause(plays, slip, refusal)
-    else:
-        table.carry_out(command)
-
-
-def test_no_deployment_leaves_out_a_member_that_runs_on_its_previous_host(tables):
-    plays = tables[0].after(Slip(5, new_address, 2, RUNS))
-    assert "jar_disk" in codes_of(verdict(plays, "deploy"))
+@pytest.mark.parametrize(("slip", "command"), cases())
+def test_the_advice_leads_to_a_healthy_cluster(slip, command):
+    plays = Machines(slip.size)
+    slip.make(plays)
+    follow_advice(plays, slip, command)

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
     Host,
     HostState,
+    Settings,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.applying import (
@@ -30,12 +31,13 @@ def host(peers=("n1:a:1", "n2:b:1", "n3:c:1"), **fields):
     command = ["java", "--peers=" + ",".join(peers)]
     state = HostState(active=True, enabled=True, peers=peers, command=command, release="new")
     state = replace(state, **fields)
-    return Host(state=state, is_reached=True, is_compared=True, wanted_release="new")
+    return Host(
+        state=state, is_reached=True, is_compared=True, settings=Settings(wanted_release="new")
+    )
 
 
 NEW = host((), active=False, release="")
 DOWN = host(active=False)
-OF_RUNBOOK = host(("b:1", "c:1"))
 
 
 @pytest.mark.parametrize(
@@ -49,8 +51,6 @@ OF_RUNBOOK = host(("b:1", "c:1"))
         ([host(), host(enabled=False), host()], "restart"),
         ([host(enabled=False), Host(), Host()], "restart"),  # with --limit
         ([host(release="old")] * 3 + [NEW] * 2, "add"),
-        ([OF_RUNBOOK] * 3, "start"),
-        ([OF_RUNBOOK] * 3 + [NEW] * 2, "add"),
     ],
 )
 def test_the_most_urgent_change_is_chosen(hosts, change):
@@ -71,7 +71,6 @@ def test_plain_restarts_follow_the_play():
         Step("n3", "join", THREE),
         Step("n3", "stop", THREE),
         Step("n3", "restart", (*THREE, "n4")),
-        Step("n3", "restart", THREE, node_id="n3-2"),
     ],
 )
 def test_no_restart_passes_another_kind_of_step(first):

@@ -4,8 +4,6 @@
 
 """What runs on a host, compared with the inventory: in status, in a plan, and before a restart."""
 
-import json
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -15,35 +13,34 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     read_hosts,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.relocation import (
     MOVED,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
-    blueprint,
+    deploy,
     slice_jars,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     compared_plan,
     comparison,
+    ordering,
     plan_info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_status
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
-from simnode.testing import SimCluster
+from simrc4.world import SECRET
 from support.clusters.fakes import host, parameters
-from support.files.artifacts import NAME, jar
+from support.clusters.rc4_members import CART, Members
 from support.hosts.compared_hosts import OLDER, RELEASE, TOML, UNIT, as_written, drop_in
-from support.hosts.disks import LocalDisks, run, start
+from support.hosts.disks import run
 from support.plays.host_variables import inventory
-
-pytestmark = pytest.mark.usefixtures("quick_plans")
 
 VARIABLES = {
     "aether_heap": "128m",
@@ -55,16 +52,16 @@ VARIABLES = {
 class Shop:
     """Three members that run a slice, on hosts that are as a play has left them."""
 
-    def __init__(self, cluster, folder):
-        self.cluster, self.disks, self.jar = cluster, LocalDisks(folder, cluster.ids), jar(folder)
-        start(cluster, self.disks)
-        self.renew()
-        slices = [{"artifact": NAME, "instances": 3}]
-        self.run(blueprint, id="com.example:app:1.0.0", slices=slices)
+    def __init__(self, cluster):
+        self.cluster = cluster.start_all()
+        self.disks = cluster.hosts
+        cluster.task(deploy, **cluster.build("1.0.0") | {"check_path": None})
+        self.jar = self.file("n1").read_bytes()
 
     def renew(self):
         self.disks.down = set()
-        self.run(artifact, artifact=NAME, src=str(self.jar), overwrite=True)
+        for name in self.cluster.ids:
+            self.file(name).write_bytes(self.jar)
         self.hosts = {i: host(self.cluster, i) for i in self.cluster.ids}
         peers = [entry["peer"] for entry in self.hosts.values()]
         for name, entry in self.hosts.items():
@@ -72,13 +69,13 @@ class Shop:
             entry.update(wanted_release=RELEASE, wanted=wanted_node(VARIABLES, name, entry["seen"]))
 
     def run(self, task, **given):
-        return run(task, self.cluster, self.disks, **given)
+        return self.cluster.task(task, **given)
 
     def seen(self, name):
         return self.hosts[name]["seen"]
 
     def file(self, name):
-        return Path(self.disks.folders[name].path, path_of(NAME))
+        return Path(self.disks.folders[name].path, path_of(CART))
 
     def lose_jar(self):
         for name in self.hosts:
@@ -100,12 +97,13 @@ class Shop:
 
 @pytest.fixture(scope="module")
 def three(tmp_path_factory):
-    with SimCluster(3) as cluster:
-        yield Shop(cluster, tmp_path_factory.mktemp("hosts"))
+    with Members(tmp_path_factory.mktemp("hosts")) as cluster:
+        yield Shop(cluster)
 
 
 @pytest.fixture
-def shop(three):
+def shop(three, monkeypatch):
+    monkeypatch.setattr(ordering, "PATIENCE", 0.5)
     three.renew()
     return three
 
@@ -129,10 +127,11 @@ def test_every_plan_refuses_files_of_others(shop, change):
     assert refusal["sentence"].startswith("n1, n3: the collection has not written " + UNIT)
 
 
-def test_status_names_adopt_and_nothing_that_follows_from_it(shop):
+def test_status_names_files_of_others_and_nothing_that_follows_from_them(shop):
     shop.lose_jar()
     shop.seen("n2").update(foreign=[UNIT], command=["java", "-Xmx200m"])
-    assert [play for _sentence, play in shop.attention()] == ["adopt"]
+    ((sentence, play),) = shop.attention()
+    assert sentence.startswith("n2: the collection has not written") and not play
 
 
 def test_a_node_that_another_service_runs_is_not_ours(shop):
@@ -143,45 +142,34 @@ def test_a_node_that_another_service_runs_is_not_ours(shop):
 # --- a new address
 
 
-def move(shop, name, place, where=("command", "peers")):
+def move(shop, name, place):
+    """Let all lists of members have another address of this one than the inventory."""
+    now = shop.hosts[name]["peer"]
     for entry in shop.hosts.values():
-        for key in where:
-            now = shop.hosts[name]["peer"]
-            entry["seen"][key] = [w.replace(now, name + ":" + place) for w in entry["seen"][key]]
+        peers = entry["seen"]["peers"]
+        entry["seen"]["peers"] = [f"{name}:{place}" if peer == now else peer for peer in peers]
+    shop.hosts[name]["management_port"] = 1  # nobody answers at the former address
 
 
-@pytest.mark.parametrize("where", [("command", "peers"), ("command",), ("peers",)])
-def test_a_member_at_a_former_address_is_not_counted_on(shop, where):
-    move(shop, "n3", "127.0.0.9:8090", where)
-    status = shop.status()
-    assert "can lose 0" in "\n".join(status["table"])
-    assert status["quorum"]["can_lose"] == status["document"]["can_lose"] == 0
-    text = "n1, n2, n3: the peer list has n3 at an old address, 127.0.0.9:8090."
-    assert shop.attention()[0] == (text, "rolling_restart")
+def test_only_the_member_at_a_former_address_has_to_restart(shop):
+    move(shop, "n3", "127.0.0.1:1")
+    text = "n3: the peer list has n3 at an old address, 127.0.0.1:1."
+    assert shop.attention() == [(text, "rolling_restart")]
 
 
 def test_site_names_a_former_port_and_a_restart_ends_it(shop):
     move(shop, "n3", "127.0.0.1:1")
-    for entry in shop.hosts.values():
-        entry["management_port"] = 1  # nobody answers at the former address
     site, restart = shop.plan("start"), shop.plan("restart")
-    assert site["summary"][0] == "No member changes." and site["moved"] == ["n3"]
+    assert site["summary"][0] == "No member changes."
     assert site["summary"][1].endswith("Run rolling_restart. [former_address]")
-    assert len(restart["steps"]) == 3 and not restart["moved"]
+    assert len(restart["steps"]) == 3
     assert "former_address" not in str(restart["summary"])
 
 
 def test_most_members_at_former_addresses_need_a_full_restart(shop):
-    move(shop, "n2", "127.0.0.8:8090")
-    move(shop, "n3", "127.0.0.9:8090")
+    move(shop, "n2", "127.0.0.1:2")
+    move(shop, "n3", "127.0.0.1:1")
     assert {play for _sentence, play in shop.attention()} == {"full_restart"}
-
-
-def test_a_list_without_ids_shows_a_former_address_too(shop):
-    first, second, _third = hosts = list(shop.hosts.values())
-    first["seen"].update(command=[], peers=[second["socket"], "127.0.0.9:8090"])
-    hosts = read_hosts(hosts)
-    assert comparison.former_addresses(hosts[0], hosts) == {"n3": "127.0.0.9:8090"}
 
 
 # --- drop-ins, and changes that no restart has followed
@@ -258,19 +246,20 @@ def test_the_release_that_runs_counts(shop, link):
     shop.seen("n3").update(release=link, running_jar=older)
     assert shop.attention()[0][1] == "upgrade"
     upgrade = shop.plan("upgrade")
-    assert [step["node"] for step in upgrade["steps"]] == ["n3"]
+    assert [step["node"] for step in upgrade["steps"]] == ["n1", "n2", "n3"]
     assert "other_release" not in str(upgrade["notes"])
 
 
 def test_the_release_of_a_host_that_has_left_is_of_no_concern(shop):
     shop.seen("n3").update(release=OLDER, running_jar="")
     hosts = read_hosts(shop.hosts.values())
-    with Session(parameters(info, endpoints=shop.cluster.endpoint_list())) as asking:
+    with Session(
+        parameters(info, endpoints=shop.cluster.endpoint_list(), cluster_secret=SECRET)
+    ) as asking:
         for removed, has_note in ((), True), (["n3"], False):
             want = Want("remove", removed)
             found = compared_plan.drift(asking, asking.look(), want, hosts, (), False)
             assert ("[other_release]" in str(found.remaining)) == has_note
-    assert not list(comparison.differences(replace(hosts[2], retired=True), hosts, 0))
 
 
 def test_status_names_full_disks_once(shop):
@@ -290,20 +279,11 @@ def test_only_what_the_play_leaves_remains_for_its_end(shop):
 
 def test_site_copies_a_missing_jar(shop):
     shop.file("n3").unlink()
-    assert shop.attention() == [("n3: the host lacks the JAR of %s." % NAME, "site")]
+    assert shop.attention() == [("n3: the host lacks the JAR of %s." % CART, "site")]
     assert shop.plan("start")["copies_jars"]
     assert shop.run(slice_jars, check_mode=True)["changed"] and not shop.file("n3").exists()
     assert shop.run(slice_jars)["msg"] == "JARs were copied to the host of n3."
     assert shop.attention() == [] and not shop.run(slice_jars)["changed"]
-
-
-def test_a_step_finds_the_jars_of_its_member_without_other_hosts(shop):
-    shop.file("n3").unlink()
-    shop.disks.down = {"n2"}
-    params = parameters(info, endpoints=shop.cluster.endpoint_list())
-    with Session(params, disks=shop.disks) as asking:
-        found = [slice_jars.has_all_jars(asking, asking.look(), name) for name in shop.hosts]
-    assert found == [True, False, False]
 
 
 def test_a_plan_needs_no_second_visit_for_jars_that_the_first_has_found(shop):
@@ -318,7 +298,7 @@ def test_a_plan_needs_no_second_visit_for_jars_that_the_first_has_found(shop):
 def test_a_jar_with_other_content_is_named(shop):
     shop.file("n1").write_bytes(b"half a JAR")
     ((sentence, _play),) = shop.attention()
-    assert sentence.startswith("n1: the JAR of %s has another content" % NAME)
+    assert sentence.startswith("n1: the JAR of %s has another content" % CART)
 
 
 # --- no restart without the JARs
@@ -348,7 +328,9 @@ def test_a_remote_repository_may_have_the_jar(shop):
 def test_aether_node_by_itself_refuses_too(shop, check_mode):
     shop.lose_jar()
     endpoints, calls = shop.cluster.endpoint_list(), []
-    params = parameters(node, endpoints=endpoints, name="n2", state="restarted")
+    params = parameters(
+        node, endpoints=endpoints, cluster_secret=SECRET, name="n2", state="restarted"
+    )
     known = {"check_mode": check_mode, "disks": shop.disks, "on_host": lambda *a: calls.append(a)}
     with Session(params, **known) as asking, pytest.raises(AetherError) as error:
         node.run(params, asking)
@@ -357,16 +339,14 @@ def test_aether_node_by_itself_refuses_too(shop, check_mode):
 
 @pytest.mark.lengthy
 def test_a_jar_in_the_clusters_repository_is_copied_before_a_restart(tmp_path):
-    with SimCluster(3) as cluster:
-        disks = LocalDisks(tmp_path, cluster.ids)
-        start(cluster, disks, '"builtin", "local"')
-        run(artifact, cluster, None, artifact=NAME, src=str(jar(tmp_path)))
-        slices = [{"artifact": NAME, "instances": 3}]
-        run(blueprint, cluster, None, id="com.example:app:1.0.0", slices=slices)
-        hosts = [host(cluster, i, foreign=[], drop_ins=[], command=[]) for i in cluster.ids]
-        given = {"change": "restart", "hosts": hosts, "allow_overload": True}
-        plan = run(plan_info, cluster, disks, **given)["plan"]
-        assert len(plan["steps"]) == 3 and plan["copies_jars"]
+    with Members(tmp_path) as cluster:
+        shop = Shop(cluster)
+        shop.renew()
+        given = {"artifact": CART, "src": str(shop.file("n1")), "cluster_secret": SECRET}
+        run(artifact, cluster, None, **given)
+        shop.lose_jar()
+        plan = shop.plan("restart")
+    assert len(plan["steps"]) == 3 and plan["copies_jars"]
 
 
 # --- no evidence
@@ -405,23 +385,3 @@ def test_jars_in_the_previous_data_folder_are_not_said_to_be_nowhere(shop):
     (refusal,) = shop.plan("restart")["refusals"]
     assert "n1, n2, n3: aether_data_dir changes, and the JARs stay in /old" in str(refusal)
     assert "neither" not in f"{refusal} {shop.attention()}"
-
-
-@pytest.mark.parametrize(
-    ("lowered_to", "hold", "is_named"), [(3, False, True), (3, True, True), (2, False, False)]
-)
-def test_status_names_counts_that_a_drain_has_left(shop, monkeypatch, lowered_to, hold, is_named):
-    """n1 is on duty, so a drain that the user has held is over, too."""
-    note = {
-        "node": "n1",
-        "endpoints": [],
-        "phase": "drained",
-        "hold": hold,
-        "restore": {NAME: {"from": 4, "to": lowered_to}},
-        "since": "2026-01-31T12:00:00Z",
-        "written": 1,
-    }
-    monkeypatch.setattr(type(shop.disks.folders["n1"]), "read_drains", lambda _: [json.dumps(note)])
-    shop.seen("n1")["has_drains"] = True
-    plays = [play for sentence, play in shop.attention() if "from 4 to" in sentence]
-    assert plays == (["site"] if is_named else [])

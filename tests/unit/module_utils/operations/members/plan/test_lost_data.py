@@ -31,7 +31,6 @@ def test_the_saved_jars_name_the_loss(tmp_path, monkeypatch):
     chosen = choice.Choice("", (choice.Candidate("n1", copy),))
     monkeypatch.setattr(lost_data, "choose", lambda keepers, is_asked: chosen)
     session = SimpleNamespace(
-        generation=SimpleNamespace(members=SimpleNamespace(data_names=lambda *unused: None)),
         disks=disk.OwnDisks({"n1": disk.Disk("", "", "")}),
         folder=str(tmp_path),
     )

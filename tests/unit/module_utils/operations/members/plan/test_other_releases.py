@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from types import SimpleNamespace
 
 import httpx
 import pytest
@@ -15,9 +14,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
     read_hosts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import (
+    Start,
+    Step,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import inspection
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import installed
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
     check_hosts,
@@ -27,13 +28,20 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     other_releases,
+    plan_info,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
+    node as node_module,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from support.clusters.builders import member
-from support.clusters.fakes import parameters, spoken
+from support.clusters.fakes import parameters
 from support.files.node_jars import node_jar
 from support.hosts.modules import call
 from support.hosts.preflight_facts import entry
+from support.plays.planning import host, planned
+from support.plays.rc4_plays import RC4, Site
 
 IDS = ["n1", "n2", "n3"]
 V1, FORMER = "/api/v1/nodes/status/", "/api/nodes/status/"
@@ -42,11 +50,9 @@ ALPHA = {"name": "1.0.0-alpha", "generation": "alpha", "is_later": False}
 
 
 def april(node, path):
-    answers = {**spoken(member(node, IDS)), "/health/live": (200, {"nodeId": node})}
-    status, document = answers.get(path, (404, None))
-    if document is None:
-        return httpx.Response(404, text="File not found: " + path)
-    return httpx.Response(status, json=document)
+    if path == "/health/live":
+        return httpx.Response(200, json={"nodeId": node, "status": "UP"})
+    return httpx.Response(404, text="File not found: " + path)
 
 
 def published(version, status_path=V1, status=404, text="File not found"):
@@ -62,16 +68,13 @@ def published(version, status_path=V1, status=404, text="File not found"):
     return answer
 
 
-def runbook(node, path):
-    return httpx.Response(200, json={"quorum": True})
-
-
 def down(node, path):
     raise httpx.ConnectError("refused")
 
 
 def session(task, *nodes, **given):
     def answer(request):
+        assert request.method == "GET"
         node = request.url.host
         made = nodes[IDS.index(node)](node, request.url.path)
         return httpx.Response(made.status_code, stream=httpx.ByteStream(made.content))
@@ -85,10 +88,11 @@ def run(task, *nodes, **given):
         return task.run(made.params, made)
 
 
-@pytest.mark.parametrize("api", ["auto", "v1", "runbook"])
+@pytest.mark.parametrize("api", ["auto", "rc4"])
 @pytest.mark.parametrize(
     ("node", "name"),
     [
+        (april, "1.0.0-alpha or the April candidate"),
         (published("1.0.0-rc1", FORMER), "1.0.0-rc1"),
         (published("unknown", FORMER), "1.0.0-rc1 or 1.0.0-rc2"),
         (published("1.0.0-rc3", text="No such route"), "1.0.0-rc3"),
@@ -103,38 +107,42 @@ def test_a_cluster_is_refused_by_the_name_of_its_release(node, name, api):
     assert caught.value.message.startswith("n1, n2, n3 run Aether %s, which" % name)
 
 
-def test_one_such_node_stops_a_change_and_is_shown_by_status():
-    nodes = april, april, published("1.0.0-rc3")
-    with pytest.raises(AetherError, match=r"^n3 runs Aether 1\.0\.0-rc3"):
-        run(quorum_check, *nodes)
-    result = run(info, *nodes)
-    assert "Aether version: 1.0.0-alpha or the April candidate." in result["table"]
-    assert result["attention"][0]["sentence"].startswith("n3: It runs Aether 1.0.0-rc3")
-    assert result["attention"][0]["play"] == ""
+@pytest.mark.parametrize(
+    ("task", "options"),
+    [
+        (plan_info, {"change": "upgrade"}),
+        (quorum_check, {}),
+        (drain, {"name": "n1"}),
+        (node_module, {"name": "n1"}),
+    ],
+    ids=["plan", "quorum_check", "drain", "node"],
+)
+def test_one_april_node_stops_a_change(task, options):
+    with pytest.raises(AetherError, match=r"^n3 runs Aether 1\.0\.0-alpha .* 0\.15\.0"):
+        run(task, down, down, april, **options)
 
 
-def test_status_tells_alpha_from_the_candidate_by_the_jars_of_the_hosts():
-    hosts = [{"id": i, "seen": {"jar_releases": {"current": ALPHA}}} for i in IDS]
-    assert run(info, april, april, april, hosts=hosts)["release"] == "1.0.0-alpha"
+@pytest.mark.parametrize("change", plan_info.CHANGES)
+@pytest.mark.parametrize(
+    ("seen", "wanted_jar", "words"),
+    [
+        ({"active": True, "jar_releases": {"current": ALPHA}}, RC4, "n2 runs"),
+        ({"peers": ["n2:n2:8090"], "jar_releases": {"current": ALPHA}}, RC4, "n2 has"),
+        ({}, ALPHA, "n2 would get"),
+    ],
+)
+def test_a_plan_refuses_an_april_jar_by_name_at_once(change, seen, wanted_jar, words):
+    site = Site()
+    began = site.world.now
+    hosts = site.hosts()
+    hosts[1] = {**host(site, "n2", **seen), "wanted_jar": wanted_jar}
+    with pytest.raises(AetherError, match=rf"{words} Aether 1\.0\.0-alpha, .* 0\.15\.0"):
+        planned(site, change, hosts)
+    assert site.world.now == began
 
 
 def test_no_release_is_named_without_an_answer():
     assert run(info, down, down, down)["release"] == ""
-
-
-@pytest.mark.parametrize(
-    ("nodes", "dialect"),
-    [
-        ((april, april, runbook), "v1"),
-        ((runbook, april, runbook), "runbook"),
-        ((runbook, down, down), "runbook"),
-        ((runbook, april, down), "v1"),
-        ((down, down, down), "v1"),
-    ],
-)
-def test_most_answers_choose_the_dialect(nodes, dialect):
-    with session(info, *nodes) as made:
-        assert dialect == made.dialect.NAME
 
 
 def test_a_host_names_its_releases(tmp_path):
@@ -165,9 +173,9 @@ def test_no_keeper_is_installed_beside_such_a_node(tmp_path, monkeypatch, state,
     ],
 )
 def test_a_plan_neither_stops_nor_starts_such_a_node(active, starts_with, refused):
-    seen = {"active": active, "jar_releases": {"aaa": ALPHA, "bbb": RC3, "current": RC3}}
+    seen = {"active": active, "jar_releases": {"aaa": RC4, "bbb": RC3, "current": RC3}}
     hosts = [{"id": "n1", "seen": seen}, {"id": "n2", "seen": {}}]
-    steps = [SimpleNamespace(node=host["id"], release=starts_with) for host in hosts]
+    steps = [Step(host["id"], "join", start=Start(release=starts_with)) for host in hosts]
     found = other_releases.other_releases(read_hosts(hosts), steps)
     assert [finding.sentence.partition(" Aether 1.0.0-rc3")[0] for finding in found] == refused
 
@@ -176,9 +184,11 @@ def test_a_plan_neither_stops_nor_starts_such_a_node(active, starts_with, refuse
     ("named", "current", "active", "levels"),
     [
         (RC3, None, False, ["error"]),
-        (ALPHA, RC3, False, ["note"]),
-        (ALPHA, ALPHA, True, ["note"]),
-        (ALPHA, RC3, True, ["error", "note"]),
+        (ALPHA, None, False, ["error"]),
+        (RC4, RC3, False, ["note"]),
+        (RC4, RC4, True, ["note"]),
+        (RC4, RC3, True, ["error", "note"]),
+        (RC4, ALPHA, True, ["error", "note"]),
     ],
 )
 def test_the_preflight_names_the_releases(named, current, active, levels):
@@ -187,20 +197,3 @@ def test_the_preflight_names_the_releases(named, current, active, levels):
     found = [finding for finding in check_hosts([host]) if finding.code == "release"]
     assert [finding.level for finding in found] == levels
     assert named["name"] in found[-1].sentence
-
-
-@pytest.mark.parametrize(("manifest", "waits"), [("1.0.0-rc4", False), ("", True)])
-def test_the_boot_helper_delays_no_later_release(tmp_path, monkeypatch, manifest, waits):
-    waited = []
-    monkeypatch.setenv("RUNTIME_DIRECTORY", str(tmp_path))
-    monkeypatch.setattr(booting, "JAR", node_jar(tmp_path / "a.jar", "1.0.0-rc1", manifest))
-    decision = booting.Decision(True, "")
-    monkeypatch.setattr(booting, "wait", lambda *given: waited.append(given) or decision)
-    booting.main("n1", str(tmp_path / "lock"), str(tmp_path / "soon"), "n1=http://n1")
-    assert bool(waited) == (tmp_path / "start.env").exists() == waits
-
-
-def test_the_boot_helper_takes_no_later_release_for_a_member():
-    parts = [{"name": n, "status": "UP", "detail": "2"} for n in ("consensus", "routes", "quorum")]
-    assert booting.read({"components": parts})
-    assert booting.read({"components": parts, "state": "ACTIVE", "ready": True}) is None

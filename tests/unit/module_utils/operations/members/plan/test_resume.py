@@ -16,15 +16,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     read_hosts,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    plan_info,
     resume,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
-    node,
-    trial,
-)
-from simnode.testing import SimCluster
-from support.clusters.fakes import host, run
+from support.plays.planning import host, nodes, planned, running_site
 
 DAY = 24 * 3600
 OLD, NEW = "0123456789ab", "ba9876543210"
@@ -52,30 +46,20 @@ def test_a_damaged_note_refuses_no_change():
     assert resume.restart_began("", read_hosts(hosts), SimpleNamespace(uptimes={})) == ""
 
 
-def upgrade(cluster, upgraded):
-    hosts = [
-        dict(host(cluster, i, release=NEW if i in upgraded else OLD), wanted_release=NEW)
-        for i in cluster.ids
-    ]
-    return run(plan_info, cluster, change="upgrade", hosts=hosts, trial_seconds=1.0)["plan"][
-        "steps"
-    ]
+@pytest.fixture(scope="module")
+def three():
+    return running_site()
+
+
+@pytest.mark.parametrize(("in_play", "trials"), [("n1 n2 n3", [1.0, 0, 0]), ("n2", [0])])
+def test_the_first_restart_has_a_trial_if_others_follow(three, in_play, trials):
+    hosts = [{**each, "in_play": each["id"] in in_play} for each in three.hosts()]
+    plan = planned(three, "restart", hosts, trial_seconds=1.0)
+    assert [step["trial"] for step in plan["steps"]] == trials
 
 
 @pytest.mark.parametrize(
-    ("upgraded", "trials"),
-    [
-        ([], [(1.0, ""), (0, ""), (0, "")]),
-        (["n2"], [(1.0, "n2"), (0, "")]),
-        (["n2", "n3"], [(0, "")]),
-    ],
-)
-def test_an_upgrade_has_a_trial_until_a_second_member_has_the_release(three, upgraded, trials):
-    assert [(step["trial"], step["untried"]) for step in upgrade(three, upgraded)] == trials
-
-
-@pytest.mark.parametrize(
-    ("builds", "is_named", "has_trial"),
+    ("builds", "is_named", "is_upgrade"),
     [
         (["NEW old"] * 3, True, False),
         (["NEW old"] * 3, False, False),  # aether_jar is set back
@@ -87,42 +71,47 @@ def test_an_upgrade_has_a_trial_until_a_second_member_has_the_release(three, upg
         (["NEW"] * 3, False, True),
     ],
 )
-def test_a_rollback_has_no_trial(three, builds, is_named, has_trial):
+def test_a_rollback_is_told_from_an_upgrade(three, builds, is_named, is_upgrade):
     """``builds``: of each host, the last installed one first. It runs the one in capitals."""
     hosts = []
-    for name, words in zip(three.ids, builds):
+    for name, words in zip(three.names, builds):
         releases = [NEW if word == "new" else OLD for word in words.lower().split()]
         seen = host(three, name, release=NEW if "NEW" in words else OLD, releases=releases)
         hosts.append({**seen, "wanted_release": OLD, "installed": is_named})
-    plan = run(plan_info, three, change="upgrade", hosts=hosts, trial_seconds=60)["plan"]
-    assert any(step["trial"] for step in plan["steps"]) == has_trial
-    assert plan["previous_release"] == (NEW if has_trial else "")
-    assert any("This is a rollback" in line for line in plan["summary"]) != has_trial
+    plan = planned(three, "upgrade", hosts)
+    assert plan["previous_release"] == (NEW if is_upgrade else "")
+    assert any("This is a rollback" in line for line in plan["summary"]) != is_upgrade
     assert any("Set aether_jar" in line for line in plan["remaining"]) == (
-        is_named and not has_trial
+        is_named and not is_upgrade
     )
-
-
-def test_no_other_member_stops_if_the_upgraded_one_is_worse(monkeypatch):
-    monkeypatch.setattr(trial, "PATIENCE", 1.0)
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        step = upgrade(cluster, ["n2"])[0]
-        cluster.set("n2", heap=0.9)
-        given = {"name": step["node"], "state": "restarted", "step": step}
-        with pytest.raises(AetherError) as caught:
-            run(node, cluster, on_host=pytest.fail, **given)
-    assert "heap of n2" in caught.value.message
-    assert "upgrade -e aether_release=" + OLD in caught.value.message
 
 
 @pytest.mark.parametrize("note_of_n2", ["", "2020-01-31T22:00:00Z", "2026-0"])
 def test_a_member_that_started_without_its_patches_is_not_left_out(three, note_of_n2):
-    since = utc(time.time() - DAY)
-    notes = {"n1": since, "n2": note_of_n2, "n3": utc()}
+    since = utc(three.world.now - DAY)
+    notes = {"n1": since, "n2": note_of_n2, "n3": utc(three.world.now)}
     hosts = [
         {**host(three, name, maintained_at=note), "maintenance": "reboot"}
         for name, note in notes.items()
     ]
-    plan = run(plan_info, three, change="restart", since=since, hosts=hosts)["plan"]
+    plan = planned(three, "restart", hosts, since=since)
     assert [step["node"] for step in plan["steps"]] == ["n2"]
+
+
+def test_an_interrupted_restart_goes_on_with_those_that_ran_before_it():
+    site = running_site()
+    began = utc(site.world.now)
+    site.step(site.plan("restart")["steps"][0])
+    assert nodes(planned(site, "restart", since=began)) == ["n3", "n1"]
+    with pytest.raises(AetherError, match="aether_since is 'yesterday'. Write a time in UTC"):
+        planned(site, "restart", since="yesterday")
+
+    # aether_window has ended that restart, and the hosts know since when it runs.
+    plan = planned(site, "restart", [host(site, name, restart_since=began) for name in site.names])
+    assert nodes(plan) == ["n3", "n1"] and plan["since"] == began
+    assert f"This restart began at {began}, and" in plan["summary"][-1]
+
+    site.play("restart", since=began)
+    plan = planned(site, "restart", [host(site, name, restart_since=began) for name in site.names])
+    assert len(plan["steps"]) == 3
+    assert plan["summary"][-1].startswith("If this run ends early, continue with -e aether_since=")

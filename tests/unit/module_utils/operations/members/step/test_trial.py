@@ -7,23 +7,22 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import (
-    CONNECTION_SPEC,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.answers import (
     Answered,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.member_load import Load
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
-    v1,
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
+    node,
+    trial,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import trial
-from simnode.testing import SimCluster
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from simrc4.testing import Cluster
-from support.hosts.node_hosts import Host, change
+from support.clusters.builders import cluster, member
+from support.clusters.fakes import parameters
+
+THREE = ["n1", "n2", "n3"]
 
 
 def answers(member, seconds, problem="", count=10):
@@ -59,11 +58,11 @@ def on_trial(monkeypatch):
     monkeypatch.setattr(trial, "SLICES_START_WITHIN", 1.0)
 
     def run(path="", **switches):
-        with SimCluster(3) as cluster:
-            cluster.start_all()
-            cluster.set("n2", **switches)
-            params = {name: option.get("default") for name, option in CONNECTION_SPEC.items()}
-            with Session(dict(params, endpoints=cluster.endpoint_list())) as session:
+        with Cluster(time_factor=0.02) as cluster:
+            cluster.form(3)
+            cluster.switch("n2", **switches)
+            options = {"name": "n2", "endpoints": cluster.endpoint_list(), "api_key": cluster.key}
+            with Session(parameters(node, **options)) as session:
                 trial.try_out(session, "n2", 2.0, path)
 
     return run
@@ -73,40 +72,27 @@ def test_a_member_as_good_as_the_others_passes(on_trial):
     on_trial()
 
 
-def test_the_result_says_that_a_canary_ran_no_slice():
-    blueprint = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "org.example:cart:1.0.0"\n'
-    with SimCluster(3) as cluster:
-        cluster.start_all()
-        cluster.post("n1", "/api/blueprint", f"{blueprint}instances = 1\n")
-        cluster.wait(lambda: "ACTIVE" in str(cluster.get("n1", "/api/slices")), "the slice")
-        step = {"action": "restart", "peers": cluster.ids, "drain": True, "trial": 1}
-        (warning,) = change(cluster, Host(cluster, "n2"), step=step)["warnings"]
-    assert warning.startswith("The canary n2 ran no slice.")
+def test_a_canary_is_told_which_slices_it_did_not_run():
+    elsewhere = (Instance("org.example:cart:1.0.0", "n1", "ACTIVE"),)
+    look = cluster(*(member(name, THREE, instances=elsewhere) for name in THREE))
+    assert trial.untried_slices(look, "n2").startswith("The canary n2 ran no slice.")
+    assert trial.untried_slices(look, "n1") == ""
 
 
-def passes(cluster, **options):
-    params = {name: option.get("default") for name, option in CONNECTION_SPEC.items()}
-    with Session(dict(params, endpoints=cluster.endpoint_list(), **options)) as session:
-        return trial.try_out(session, "n2", 1.0) is None
+def test_a_canary_that_fails_gets_its_previous_files(formed, monkeypatch):
+    def fail(_session, name, *_more):
+        raise AetherError("worse", f"{name} is worse.")
 
-
-def test_also_with_the_api_of_the_runbook():
-    with SimCluster(3, api="runbook") as cluster:
-        cluster.start_all()
-        assert passes(cluster)
-
-
-def test_also_on_rc4():
-    with Cluster(time_factor=0.02) as cluster:
-        cluster.form(3)
-        assert passes(cluster, api_key=cluster.key)
+    monkeypatch.setattr(trial, "try_out", fail)
+    site = formed()
+    site.config = "# new\n"
+    with pytest.raises(AetherError, match="n2 is worse. n2 is a member again, with its previous"):
+        site.play("restart", trial_seconds=5)
+    assert set(site.touched) == {"n2"} and site.world.unit("n2").config == ""
 
 
 def test_a_path_that_cannot_be_asked_fails_the_trial(on_trial, monkeypatch):
-    def silent(_client, _member):
-        raise EndpointTrouble("down", "it does not answer")
-
-    monkeypatch.setattr(v1, "member_settings", silent)
+    monkeypatch.setattr(trial, "member_settings", lambda _session: [])
     with pytest.raises(AetherError, match="n2 has given no answer to /cart/count"):
         on_trial("/cart/count")
 
@@ -118,15 +104,11 @@ def test_a_path_that_fails_on_every_member_fails_the_trial(on_trial):
 
 def test_a_trial_without_any_answer_fails(on_trial, monkeypatch):
     monkeypatch.setattr(trial.Requests, "_ask", lambda _self, _endpoint: None)
-    with pytest.raises(AetherError, match="n2 has given no answer to /api/health"):
+    with pytest.raises(AetherError, match="n2 has given no answer to /health/ready"):
         on_trial()
 
 
-@pytest.mark.parametrize(
-    ("switches", "reason"),
-    [({"latency": 15}, "an answer takes"), ({"heap": 0.9}, "the heap of n2 is 90 % full")],
-)
-def test_a_worse_member_fails(on_trial, switches, reason):
-    with pytest.raises(AetherError) as caught:
-        on_trial(**switches)
-    assert caught.value.kind == "worse" and reason in caught.value.message
+def test_a_worse_member_fails(on_trial):
+    with pytest.raises(AetherError, match="the heap of n2 is 90 % full") as caught:
+        on_trial(heap=0.9)
+    assert caught.value.kind == "worse"

@@ -6,15 +6,11 @@
 
 import time
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     balancer,
     health_checks,
-    traffic,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
 from support.hosts.balancer_keepers import OUT, THREE, USING, Keepers
@@ -120,21 +116,6 @@ def test_without_keepers_no_delay_is_waited_for(keepers):
     assert time.monotonic() - began < 1
 
 
-def test_the_plan_names_members_that_nobody_checks(keepers):
-    def lines(ran=("cart",), **settings):
-        steps = [Step(i, "restart", running=THREE, ran=ran) for i in THREE]
-        hosts = [Host(i, graceful=True, has_keeper=True, keeper_port=1, **settings) for i in THREE]
-        plan = SimpleNamespace(steps=steps, anew=False)
-        return " ".join(traffic.effect_on_clients(keepers.session, plan, hosts))
-
-    drains_all = SimpleNamespace(undrained_stops=lambda *_plan: {})
-    keepers.session.generation = SimpleNamespace(members=drains_all)
-    keepers.seen = {"n1": [USING], "n2": []}
-    assert "come from lb." in lines() and "of n2, and no hook is set" in lines()
-    assert "no hook" not in lines(has_hooks=True)
-    assert "switchover" in lines() and lines(ran=()) == ""
-
-
 @pytest.mark.parametrize(("failed_checks", "waits"), [(3, True), (300, False)])
 def test_a_member_that_left_long_ago_needs_no_second_delay(keepers, failed_checks, waits):
     said = []
@@ -161,23 +142,8 @@ def test_a_new_member_is_awaited_only_by_balancers_that_check_it(keepers, own, o
     assert line in " ".join(said)
 
 
-@pytest.mark.parametrize(("own", "warns"), [([USING], False), ([OUT], True)])
-def test_a_new_member_that_need_not_get_traffic_yet_causes_only_a_warning(keepers, own, warns):
-    keepers.seen["n2"] = own
-    assert keepers.outcome("in", new=True, required=False) == "ok"
-    warnings = " ".join(StepLog(keepers.session.folder).warnings(since=0))
-    assert ("n2 was not in the load balancer" in warnings) is warns
-
-
-def test_the_time_of_a_drain_counts_towards_the_delay(keepers):
+def test_a_member_that_leaves_waits_for_the_delay(keepers):
     began = time.monotonic()
-    settings = balancer.Graceful("/mark", keeper_port=9186, delay=10)
-    place = balancer.PlaceInBalancer(keepers.session, "n2", settings)
-    place.begin_leaving()
-    assert time.monotonic() - began < 1
-    time.sleep(4)
-    place.leave()
+    assert keepers.outcome("out", delay=10) == "ok"
     assert time.monotonic() - began == pytest.approx(10, abs=1)
     assert keepers.marks == ["touch"]
-    keepers.seen["n2"] = []
-    assert keepers.outcome("in") == "not_in_balancer"
