@@ -21,7 +21,7 @@ from functools import partial
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.booting import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.threads import (
     ask_at_once,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import (

@@ -12,7 +12,7 @@ from __future__ import annotations
 import sys
 
 import pytest
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 from support.plays.own_plays import NOWHERE, Play, command, group_of
 
 pytestmark = pytest.mark.processes
@@ -24,13 +24,13 @@ CHECK, INFO, NODE = (
 
 @pytest.fixture(scope="module")
 def cluster():
-    with SimCluster(3) as three:
-        three.start_all()
+    with Cluster() as three:
+        three.form()
         yield three
 
 
 def endpoints(cluster, *nodes):
-    return ["%s=%s" % (n, cluster.endpoints[n]) for n in nodes or cluster.ids]
+    return cluster.endpoint_list(list(nodes))
 
 
 @pytest.mark.every_core
@@ -55,7 +55,7 @@ def test_the_order_of_precedence(cluster, tmp_path):
     """Task, module_defaults, the task's environment, the controller's environment, inventory."""
     inventory = {"aether_nodes": group_of(cluster, "aether_nodes")}
     inventory["aether_nodes"]["vars"].update(
-        words="a word", aether_api_key="{{ words }} from the inventory", aether_api="v1"
+        words="a word", aether_api_key="{{ words }} from the inventory", aether_api="rc4"
     )
     play = Play(tmp_path, inventory)
     answers = play.run(
@@ -75,7 +75,7 @@ def test_the_order_of_precedence(cluster, tmp_path):
                 INFO: {"endpoints": endpoints(cluster, "n3")},
                 "module_defaults": {INFO: {"endpoints": ["n9=http://127.0.0.1:9"]}},
             },
-            "wrong": {CHECK: {}, "environment": {"AETHER_API": "runbook"}},
+            "wrong": {CHECK: {}, "environment": {"AETHER_API": "unknown"}},
         }
     )
     used = {
@@ -132,7 +132,6 @@ def monitoring(folder, inventory, *arguments):
     )
 
 
-@pytest.mark.slow
 def test_one_command_installs_the_monitoring_of_several_clusters(tmp_path):
     """Each monitoring host watches the cluster that its own aether_group names."""
     clusters = {
@@ -147,11 +146,12 @@ def test_one_command_installs_the_monitoring_of_several_clusters(tmp_path):
 @pytest.mark.every_core
 def test_two_clusters_in_one_inventory(tmp_path):
     """Each is asked alone. Taken for one by mistake, they are refused."""
-    with SimCluster(3) as one, SimCluster(0) as other:
-        for node in ("n10", "n11", "n12"):
-            other.add_member(node)
-        one.start_all()
-        other.start_all()
+    with Cluster() as one, Cluster() as other:
+        one.form()
+        peers = {f"{host}-1": host for host in ("n10", "n11", "n12")}
+        other.admit(*peers.values())
+        nodes = [other.start_node(host, node_id, peers).node for node_id, host in peers.items()]
+        other.until(lambda: all(node.is_warm() for node in nodes))
         both = {
             "staging": group_of(one, "staging", "s-"),
             "production": group_of(other, "production", "p-"),
@@ -217,7 +217,6 @@ def incomplete(cluster, tmp_path_factory):
     return play.run(tasks, hosts="staging"), play.shown
 
 
-@pytest.mark.slow
 def test_the_command_that_fixes_something_names_the_inventory_and_the_cluster(incomplete):
     command = (
         "    ansible-playbook -i inventory.json -e aether_group=staging pragmatica.aether.add_node"

@@ -220,6 +220,7 @@ def test_a_stop_on_the_wrong_host_is_no_success(change):
 def test_a_member_that_stops_during_the_preparation_prevents_the_restart(five, monkeypatch):
     """Five members would keep their majority without both."""
     monkeypatch.setattr(member_process, "GATE_TIMEOUT", 1.0)
+    monkeypatch.setattr(member_process.MemberProcess, "change_service", lambda *_own: {})
     monkeypatch.setattr(node_change.NodeChange, "provide_jars", lambda *_own: kill(five, "n4"))
     result = run("aether_node", name="n3", state="restarted", endpoints=five.endpoint_list())
     assert [refusal["code"] for refusal in result["failure"]["refusals"]] == ["vacant_seat"]
