@@ -25,7 +25,6 @@ from ...cluster.members.host import read_hosts
 from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
 from ...saving.keepers import sentence
 from ..applications.count_plan import RULE_SPEC
-from ..applications.released import read_held_slices
 from ..members.plan.comparison import Comparison, compare
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
@@ -169,8 +168,7 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         unsettled=unsettled(look),
         unfinished_deployments=examined.unfinished,
         routes=examined.routing.as_data(),
-        has_minimum=document["settled"]
-        or has_shown_minimum(look, look.layout.targets, read_held_slices(session)),
+        has_minimum=document["settled"] or has_shown_minimum(look, look.layout.targets),
         not_activated=not_activated(look),
         removed_blueprints=[{**e._asdict(), "id": i} for i, e in sorted(examined.removed.items())],
         majority=document["majority"],

@@ -644,10 +644,10 @@ def emptied(apps):
 
 @case("lost_state", needs_hosts=True)
 @case("unwanted_state", needs_hosts=True)
-def hosts_have_a_state_that_the_cluster_lacks(nodes):
+def host_has_a_state_that_the_cluster_lacks(nodes):
     head = {**SAVED, "path": "/states/aether-7", "slices": ["org.example:pay:1.0.0"]}
     report = json.dumps({**SAVED, "heads": [head], "confirmed_seconds_ago": None})
-    yield from on_all_hosts(nodes, state_reports={"aether": report})
+    yield from on_n2(nodes, state_reports={"aether": report})
 
 
 @case("newer_release")
@@ -781,7 +781,11 @@ def drop_in_with_a_variable(nodes):
 
 @case("left_behind")
 def port_changed(nodes):
-    nodes.wanted["ports"] = {"aether_app_http_port": 8070, "aether_keeper_port": 1, "aether_management_port": 8080}
+    nodes.wanted["ports"] = {
+        "aether_app_http_port": 8070,
+        "aether_keeper_port": 1,
+        "aether_management_port": 8080,
+    }
     yield from on_n2(nodes, configured_ports={"aether_app_http_port": 1})
 
 

@@ -93,7 +93,10 @@ def test_status_names_the_members_and_their_error_once(cluster):
 def test_members_are_named_by_their_ids_although_the_endpoints_have_none(cluster):
     cluster.switch("n3", app_errors="cart")
     status = cluster.task(
-        info, endpoints=list(map(cluster.url, cluster.ids)), members=list(cluster.ids), check_path="/cart/count"
+        info,
+        endpoints=list(map(cluster.url, cluster.ids)),
+        members=list(cluster.ids),
+        check_path="/cart/count",
     )
     assert status["application"]["working"] == ["n1", "n2"]
     assert list(status["application"]["failing"]) == ["n3"]
