@@ -24,19 +24,12 @@ options:
     aliases: [voters]
     type: list
     elements: str
-  retired:
-    description:
-      - The ids of nodes that were removed and stay in every member's peer list. They need not run, and count for every majority.
-      - If not given, the environment variable E(AETHER_RETIRED) is used (comma separated), then the group C(aether_retired) of the inventory.
-    type: list
-    elements: str
   api:
     description:
-      - The dialect of the management API. V(auto) detects it. V(v1) is that of Aether 1.0.0-alpha and the April candidate, V(rc4) that of 1.0.0-rc4.
-      - V(runbook) is the API of the scaling runbook. It tells no ids, so one of O(endpoints) without an id gets the name of its host.
+      - The management API. Both values mean that of Aether 1.0.0-rc4 and later.
       - If not given, the environment variable E(AETHER_API) is used, then the variable C(aether_api).
     type: str
-    choices: [auto, v1, runbook, rc4]
+    choices: [auto, rc4]
     default: auto
   api_key:
     description:
@@ -74,7 +67,7 @@ options:
     description:
       - The secret from which the nodes of a cluster with TLS derive their certificate authority. It replaces O(ca_path), O(client_cert) and O(client_key).
       - A client certificate that lives for an hour is made from it, in memory.
-      - Without O(api_key), a node of 1.0.0-rc4 gets the admin key that follows from the secret.
+      - Without O(api_key), a node gets the admin key that follows from the secret.
       - If not given, the environment variable E(AETHER_CLUSTER_SECRET) is used, then the variable C(aether_cluster_secret).
     type: str
   previous_cluster_secret:

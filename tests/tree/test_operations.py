@@ -27,29 +27,8 @@ def sources():
     }
 
 
-def flags():
-    """Find the attributes that are true for one generation, and not for the other."""
-    april, rc4 = (vars(GENERATIONS[name]) for name in ("v1", "rc4"))
-    found = set()
-    for part in april:
-        for name in {*dir(april[part]), *dir(rc4[part])}:
-            values = [getattr(generation[part], name, None) for generation in (april, rc4)]
-            if any(isinstance(value, bool) for value in values) and values[0] != values[1]:
-                found.add(name)
-    return found
 
 
-def flags_in(modules):
-    """List where a module reads a flag, or compares the name of a generation or an API."""
-    forbidden = flags() |     found = []
-    for module, text in modules.items():
-        for node in ast.walk(ast.parse(text)):
-            is_flag = any(getattr(node, key, None) in forbidden for key in ("attr", "id"))
-            sides = [node.left, *node.comparators] if isinstance(node, ast.Compare) else []
-            names = [s for s in sides if ast.unparse(s).endswith(("generation.name", ".NAME"))]
-            if is_flag or names:
-                found.append(f"{module}:{node.lineno}")
-    return found
 
 
 def import_cycle(modules):
@@ -74,22 +53,8 @@ def with_line(module, line):
     return {**modules, module: f"{modules[module]}\n{line}\n"}
 
 
-def test_no_operation_tests_a_flag_of_a_generation():
-    assert flags_in(sources()) == []
 
 
-@pytest.mark.parametrize(
-    "condition",
-    [
-        "session.dialect.HAS_ONE_LOG",
-        "session.generation.node.FORMS_IN_TURN",
-        "session.generation.name == name",
-        "session.dialect.NAME != 'v1'",
-        "name in (RC4,)",
-    ],
-)
-def test_a_flag_would_be_found(condition):
-    assert flags_in({"operations.routes": f"if {condition}: pass"})
 
 
 def test_operations_have_no_import_cycle():

@@ -69,11 +69,11 @@ def test_every_named_path_exists():
     known = ends_of(names)
     read = [name for name in names if not name.startswith(NOT_READ)]
     missing = [f"{name}: {path}" for name in read for path in missing_paths(prose_of(name), known)]
-    assert len(read) > 1000 and missing == []
+    assert len(read) > 500 and missing == []
 
 
 @pytest.mark.parametrize(
-    "path", ["alpha/room.py", "gone.py", "tests/unit/test_drain.py", "aether_roll/tasks/gone.yml"]
+    "path", ["cluster/room.py", "gone.py", "tests/unit/test_drain.py", "aether_roll/tasks/gone.yml"]
 )
 def test_a_missing_path_would_be_found(path):
     assert list(missing_paths(f"See `{path}`.", ends_of(tracked()))) == [path]

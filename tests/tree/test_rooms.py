@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import ast
+import re
 from importlib.util import resolve_name
 from pathlib import Path
 
@@ -21,27 +22,18 @@ FLOORS = (
     "saving",
     "host",
     "operations",
-    "generations",
 )  # from the lowest
 
 # The folders of each, from the lowest. Those of one floor do not know each other. The files
 # beside the folders may know all of them.
 ROOMS = {
-    "generations/alpha": (
-        {"dialect"},
-        {"order"},
-        {"instances"},
-        {"drains"},
-        {"deploying"},
-        {"keeper"},
-    ),
     "host": (
         {"system"},
         {"notes"},
         {"config"},
         {"jars", "states", "firewall"},
         {"installed"},
-        {"preflight", "adopt", "uninstall"},
+        {"preflight", "uninstall"},
     ),
 }
 MOST_FILES = 20
@@ -128,21 +120,10 @@ def test_every_file_has_a_folder():
     assert {path.name for path in ROOT.glob("*.py")} == {"__init__.py", "run_operation.py"}
 
 
-def test_a_generation_knows_no_other_one():
-    folders = [path for path in (ROOT / "generations").iterdir() if (path / "__init__.py").exists()]
-    names = {folder.name for folder in folders}
-    found = [
-        (file.name, node.module)
-        for folder in folders
-        for file in folder.rglob("*.py")
-        for node in ast.walk(ast.parse(file.read_text(encoding="utf-8")))
-        if isinstance(node, ast.ImportFrom) and names & set((node.module or "").split("."))
-    ]
-    assert folders and found == []
 
 
-def test_only_a_generation_knows_its_paths():
-    """One file tells the releases apart by their paths."""
-    files = [path for path in ROOT.rglob("*.py") if "generations" not in path.parts]
-    found = [path.name for path in files if '"/api/' in path.read_text(encoding="utf-8")]
-    assert found == ["node_release.py"]
+def test_the_april_builds_are_named_only_where_they_are_refused_uninstalled_or_opened():
+    source = [path for top in ("plugins", "roles", "playbooks") for path in (PROJECT / top).rglob("*")]
+    texts = {p: p.read_text("utf-8") for p in source if p.suffix in (".py", ".yml", ".j2", ".md")}
+    naming = {path.name for path, text in texts.items() if re.search(r"(?i)april|\balpha\b", text)}
+    assert naming == set()

@@ -28,7 +28,7 @@ YAML = [*ROOT.glob("roles/*/*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
 OF_TASKS = {"aether__if_reachable", "aether__stopped"}
 TYPOS = """
 from dataclasses import replace
-from {plugins}.module_utils.cluster.member_step import MemberStep
+from {plugins}.module_utils.cluster.members.member_step import MemberStep
 step = MemberStep.from_data(dict())
 print(step.after_hook, replace(step, reboot=True))
 print(step.after_hok)

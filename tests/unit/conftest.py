@@ -24,7 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     migrate,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    plan_info,
+    ordering,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     arrival,
@@ -50,7 +50,7 @@ def quick_retries(quick, monkeypatch):
 
 @pytest.fixture
 def quick_plans(quick, monkeypatch):
-    monkeypatch.setattr(plan_info, "PATIENCE", 0.5)
+    monkeypatch.setattr(ordering, "PATIENCE", 0.5)
 
 
 @pytest.fixture

@@ -14,8 +14,7 @@ MINTED = "AETHER_MINTED_CERTIFICATES"
 CONNECTION_SPEC: Data = {
     "endpoints": {"type": "list", "elements": "str"},
     "members": {"type": "list", "elements": "str", "aliases": ["voters"]},
-    "retired": {"type": "list", "elements": "str"},
-    "api": {"type": "str", "choices": ["auto", "v1", "runbook", "rc4"], "default": "auto"},
+    "api": {"type": "str", "choices": ["auto", "rc4"], "default": "auto"},
     "api_key": {"type": "str", "no_log": True},
     "connect_timeout": {"type": "float", "default": 2.0},
     "read_timeout": {"type": "float", "default": 5.0},

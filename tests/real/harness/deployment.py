@@ -29,9 +29,8 @@ def deploy(row: Row, applications: Iterable[str]) -> None:
         if name in state.applications:
             continue
         blueprint = repository() / GROUP / name / VERSION / f"{name}-{VERSION}-blueprint.jar"
-        row.step(
-            "deploy", "-e", f"aether_blueprint={blueprint}", "-e", f"aether_jars={repository()}"
-        )
+        jars = f"aether_jars={repository()}"
+        row.step("deploy", "-e", f"aether_blueprint={blueprint}", "-e", jars)
         state.applications.append(name)
         row.bed.save()
     with row.timed("then_writable_after"):

@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics import wa
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import capacity_info, info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import node
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import ordering, plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state, state_info, threshold
@@ -39,6 +39,7 @@ VALUES = (
     *'"../../../../tmp/x" "../x:a:1.0.0" "org.example:../../x:1.0.0" "/etc/passwd"'.split(),
     *("9" * 30, "9" * 5000, "[" * 500 + "]" * 500, '"%s"' % KEY, '"%s"' % ("x" * 100_000), REMOVED),
 )
+NEW_SLICE = "org.example:new:1.0.0"
 PLACEHOLDER = "the changed field"
 Place = Tuple[Any, ...]  # keys and indexes from the outermost document to a field
 
@@ -117,7 +118,7 @@ class Run:
             (waiting, "time", Clock()),
             (session, "SECOND_LOOK", 0.0),
             (client, "FIRST_BACK_OFF", 0.0),
-            (plan_info, "PATIENCE", 2.0),
+            (ordering, "PATIENCE", 2.0),
         )
         with contextlib.ExitStack() as stack:
             for patch in patches:
@@ -157,7 +158,7 @@ def operations(folder: Path) -> Dict[str, Tuple[Any, Dict[str, Any], bool]]:
         "blueprint scaled": (blueprint, {"artifact": SLICE, "instances": 3}, True),
         "blueprint applied": (blueprint, {"content": TEXT}, True),
         "blueprint deleted": (blueprint, {"id": BLUEPRINT, "state": "absent"}, True),
-        "artifact": (artifact, {"artifact": SLICE, "src": str(jar), "overwrite": True}, True),
+        "artifact": (artifact, {"artifact": NEW_SLICE, "src": str(jar)}, True),
         "node present": (node, {"name": "n2", "timeout": 3.0}, False),
         "plan_info": (
             plan_info,

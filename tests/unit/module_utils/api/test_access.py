@@ -57,7 +57,6 @@ def start():
 def ask(scheme, port, **options):
     endpoint = Endpoint(f"{scheme}://127.0.0.1:{port}", "n1")
     client = Client([endpoint], connect_timeout=0.5, cluster_secret=SECRET, **options)
-    client.allow_admin_key()
     try:
         return client.read(endpoint, "/health/live", retries=0).status
     finally:

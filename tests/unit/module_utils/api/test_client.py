@@ -20,8 +20,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints im
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
-from support.clusters.builders import member
-from support.clusters.fakes import parameters, spoken
+from support.clusters import frozen
+from support.clusters.fakes import parameters
 
 N1 = parse_endpoints(["n1=http://n1:8080"])
 
@@ -245,12 +245,12 @@ def test_certificates_that_cannot_be_read_are_named(tmp_path):
 
 
 class Listening(http.server.ThreadingHTTPServer):
-    """Members on loopback that say a view each; counts the connections, and answers nobody until all of them have been asked."""
+    """Members on loopback that answer as healthy ones; counts the connections, and answers nobody until all of them have been asked."""
 
     daemon_threads = True
 
-    def __init__(self, view, everybody):
-        self.said, self.everybody, self.connections, self.asked = spoken(view), everybody, 0, []
+    def __init__(self, name, everybody):
+        self.name, self.everybody, self.connections, self.asked = name, everybody, 0, []
         super().__init__(("127.0.0.1", 0), Answering)
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
 
@@ -265,9 +265,10 @@ class Answering(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self):
         self.server.asked.append(self.path)
-        status, document = self.server.said[self.path]
+        status, document = frozen.Cluster().answer(self.server.name, "GET", self.path)
         try:
-            self.server.everybody.wait(10)
+            if self.path == "/health/live":
+                self.server.everybody.wait(10)
         except threading.BrokenBarrierError:
             status = 500
         body = json.dumps(document).encode()
@@ -284,7 +285,7 @@ def test_all_members_are_asked_at_the_same_time_and_over_connections_that_are_ke
     """One after the other, the first would wait for the others in vain. A connection each does for all the questions of all the observations."""
     ids = ["n1", "n2", "n3"]
     everybody = threading.Barrier(len(ids))
-    servers = [Listening(member(i, ids), everybody) for i in ids]
+    servers = [Listening(i, everybody) for i in ids]
     try:
         endpoints = ["%s=http://127.0.0.1:%d" % (i, s.server_port) for i, s in zip(ids, servers)]
         with Session(parameters(quorum_check, endpoints=endpoints, read_timeout=20.0)) as session:
@@ -294,5 +295,5 @@ def test_all_members_are_asked_at_the_same_time_and_over_connections_that_are_ke
         for server in servers:
             server.shutdown()
             server.server_close()
-    assert [len(s.asked) for s in servers] == [21, 21, 21]
+    assert [s.asked.count("/health/live") for s in servers] == [3, 3, 3]
     assert [s.connections for s in servers] == [1, 1, 1]

@@ -14,7 +14,7 @@ from support.plays.actions import action, shipped
 
 KEY = "a-key-of-the-operator"
 NOBODY = {"endpoints": ["n1=http://127.0.0.1:1"]}
-UNANSWERED = "<n1> GET /health/ready down (N ms)"
+UNANSWERED = "<n1> GET /health/live down (N ms)"
 
 
 def without_times(lines):

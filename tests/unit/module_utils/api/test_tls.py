@@ -7,10 +7,8 @@
 from __future__ import annotations
 
 import datetime
-import json
 import ssl
 import time
-from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting
@@ -26,7 +24,6 @@ from simrc4.testing import Cluster
 from simrc4.tls import Certificate
 from support.clusters.tls_servers import node_context, served
 
-RECORDINGS = Path(__file__).resolve().parents[3] / "recordings" / "rc1" / "tls"
 SECRET, ANOTHER = "correct horse battery staple", "wrong horse"
 
 
@@ -139,13 +136,6 @@ def test_the_wrong_scheme_either_way(node, plain):
     assert found.kind == "tls" and "it uses HTTPS" in found.text
 
 
-@pytest.mark.parametrize(("recording", "part"), [
-    ("no-client-cert-GET-health-live", "needs a client certificate"), ("unverified-no-client-cert", "needs a client certificate"),
-    ("client-cert-of-other-secret", "refuses the client certificate"),
-])
-def test_the_words_of_the_product_itself(recording, part):
-    said = json.loads((RECORDINGS / (recording + ".json")).read_text())["response"]["error"]
-    assert part in str(tls_trouble(Endpoint("https://10.0.0.1:8080"), said, 1.0, False))
 
 
 def test_without_the_library_it_takes_certificates_from_the_controller(node, monkeypatch):

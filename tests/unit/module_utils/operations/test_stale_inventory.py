@@ -39,7 +39,7 @@ def test_three_of_five_members_get_nothing_new(tmp_path):
         )
 
     def is_refused(task, **options):
-        with pytest.raises(AetherError, match=r"n4, n5, .*\[not_in_inventory\]"):
+        with pytest.raises(AetherError, match=r"n4-1, n5-1, .*\[not_in_inventory\]"):
             with_three(task, **options)
 
     with FiveMembers(tmp_path) as cluster:
@@ -71,6 +71,6 @@ def test_deploy_names_only_the_inventory_if_that_lacks_the_leader(tmp_path):
         cluster.start_all()
         three = LocalDisks(tmp_path, cluster.ids[1:4])
         options = {"endpoints": cluster.endpoint_list()[1:4], "src": str(tmp_path / "shop.toml")}
-        with pytest.raises(AetherError, match="made. The inventory lacks n1, n5, and may") as error:
+        with pytest.raises(AetherError, match="made. The inventory lacks n1-1, n5-1, and may") as error:
             run(deploy, cluster, three, cluster_secret=SECRET, check_mode=True, **options)
     assert [refusal["code"] for refusal in error.value.data["refusals"]] == ["not_in_inventory"]
