@@ -9,5 +9,10 @@ platforms:
     groups: [aether_nodes]
   - name: n3
     groups: [aether_nodes]
+provisioner:
+  inventory:
+    group_vars:
+      aether_nodes:
+        aether_cluster_secret: a secret of the sandbox
 scenario:
   test_sequence: [destroy, syntax, create, converge, idempotence, verify, destroy]

@@ -21,42 +21,26 @@
         state: directory
         mode: "0700"
 
-    - name: Copy the examples from the READMEs
+    - name: Copy the play of the three roles from README
       ansible.builtin.copy:
-        dest: "{{ roles_project }}/{{ item.key }}.yml"
+        dest: "{{ roles_project }}/readme.yml"
+        content: "{{ roles_blocks | select('search', 'aether_roll') | first }}"
+        mode: "0644"
+      vars:
+        roles_readme: "{{ lookup('ansible.builtin.file', roles_clone ~ '/README.md') }}"
+        roles_blocks: "{{ roles_readme | regex_findall('(?s)```yaml(.*?)```') }}"
+
+    - name: Copy the examples from the READMEs of the roles
+      ansible.builtin.copy:
+        dest: "{{ roles_project }}/examples.yml"
         mode: "0644"
         content: |
-          {% for role in item.value %}
+          {% for role in ['aether_install', 'aether_tls', 'aether_service', 'aether_plan'] %}
           {{ lookup('ansible.builtin.file', roles_clone ~ '/roles/' ~ role ~ '/README.md').split('```yaml')[1].split('```')[0] }}
           {% endfor %}
-      loop:
-        - {key: aether_roll, value: [aether_roll]}
-        - {key: other_examples, value: [aether_install, aether_tls, aether_service, aether_plan]}
 
-    - name: Build the simulated node's JAR
-      ansible.builtin.command:
-        argv: ["{{ roles_clone }}/tests/sandbox/hosts.py", jar, --api=runbook, "{{ roles_project }}/files/aether-node.jar"]
-      changed_when: true
-
-    - name: Create the certificate authority
-      ansible.builtin.command:
-        cmd: >-
-          openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365 -keyout ca.key -out ca.pem
-          -subj /CN=authority -addext keyUsage=critical,keyCertSign
-        chdir: "{{ roles_project }}/files"
-      changed_when: true
-
-    - name: Issue the certificates
-      ansible.builtin.include_tasks: tasks/issue.yml
-      loop: [client, n1, n2, n3]
-
-- name: Let the simulated nodes form a cluster with TLS
-  hosts: aether_nodes
-  gather_facts: false
-  become: true
-  tasks:
-    - name: Set the switches of the node
+    - name: Copy the simulated node's JAR
       ansible.builtin.copy:
-        dest: /etc/aether-sim.json
-        content: "{{ {'time_factor': 0.2, 'formation': 'ok', 'tls_forms': true} | to_json }}"
+        src: "{{ molecule_ephemeral_directory }}/aether-node.jar"
+        dest: "{{ roles_project }}/files/"
         mode: "0644"

@@ -8,5 +8,5 @@
 - name: Grow to five members
   ansible.builtin.import_playbook: ../../playbooks/add_node.yml
 
-- name: Check that no message is lost
-  ansible.builtin.import_playbook: messages.yml
+- name: Verify that the nodes have joined, and that the quorum is kept
+  ansible.builtin.import_playbook: ../../playbooks/verify.yml

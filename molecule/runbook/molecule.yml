@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Aether's scaling runbook: add nodes, scale a slice up and down, remove nodes.
+# Aether's scaling runbook: add nodes, verify, scale a slice up and down, remove nodes.
 platforms:
   - name: n1
     groups: [aether_nodes]
@@ -23,7 +23,7 @@ provisioner:
     group_vars:
       aether_nodes:
         aether_balancer_delay: 0  # there is no load balancer
-        aether_config: {messaging: {orders: {topic_name: orders}}}
+        aether_cluster_secret: a secret of the sandbox
         aether_keeper: false  # their repairs would hide what a playbook leaves broken
         aether_min_healthy_time: 1
         aether_slice_instances: 80%
@@ -43,7 +43,7 @@ scenario:
     - idempotence
     - verify tests/added
     - side_effect scale_up.yml
-    - verify tests/grown
+    - verify tests/scaled_up
     - side_effect scale_down.yml
     - verify tests/scaled_down
     - side_effect remove_nodes.yml

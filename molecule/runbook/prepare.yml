@@ -15,7 +15,6 @@
           - "{{ ansible_playbook_python }}"
           - "{{ playbook_dir }}/../../tests/sandbox/example_shop.py"
           - "{{ molecule_ephemeral_directory }}"
-          - messaging.orders
       changed_when: true
 
 - name: Deploy the application
@@ -27,23 +26,12 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Publish messages through all members from now on
-      ansible.builtin.command:
-        argv:
-          - "{{ ansible_playbook_python }}"
-          - "{{ playbook_dir }}/../../tests/sandbox/messages.py"
-          - start
-          - "{{ molecule_ephemeral_directory }}/messages.log"
-          - /checkout
-          - mol-runbook
-      changed_when: true
-
-    - name: Press Ctrl-C after the first step of add_node
+    - name: Press Ctrl-C when add_node begins its first step
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
           - "{{ playbook_dir }}/interrupt.py"
-          - Step 1 of
+          - Starting step 1 of
           - ansible-playbook
           - --inventory={{ molecule_ephemeral_directory }}/inventory
           - "{{ playbook_dir }}/converge.yml"

@@ -9,7 +9,4 @@
   ansible.builtin.import_playbook: ../../playbooks/scale_slices.yml
   vars:
     aether_artifact: org.example:cart:1.0.0
-    aether_instances: 2
-
-- name: Check that no message is lost
-  ansible.builtin.import_playbook: messages.yml
+    aether_instances: 3  # Aether's minimum

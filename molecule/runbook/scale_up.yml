@@ -10,6 +10,3 @@
   vars:
     aether_artifact: org.example:cart:1.0.0
     aether_instances: 5
-
-- name: Check that no message is lost
-  ansible.builtin.import_playbook: messages.yml

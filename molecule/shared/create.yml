@@ -9,8 +9,7 @@
   vars:
     shared_sandbox: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/tests/sandbox/hosts.py"
     shared_pool: "mol-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
-    shared_factor: "{{ lookup('ansible.builtin.env', 'AETHER_SANDBOX_TIME_FACTOR') }}"
-    shared_switches: "echo '{\"time_factor\": {{ shared_factor }}, \"formation\": \"ok\"}' > /etc/aether-sim.json"
+    shared_factor: "{{ lookup('ansible.builtin.env', 'AETHER_SANDBOX_TIME_FACTOR') or 1 }}"
   tasks:
     - name: Boot the hosts
       ansible.builtin.command:
@@ -23,18 +22,9 @@
         argv:
           - "{{ shared_sandbox }}"
           - jar
-          - --release={{ 'rc4' if shared_pool == 'mol-rc4' else '' }}
+          - --release=rc4+time_factor={{ shared_factor }}
           - "{{ molecule_ephemeral_directory }}/aether-node.jar"
       changed_when: true
-
-    - name: Make the simulated nodes quicker where that is wanted
-      ansible.builtin.command:
-        argv: ["{{ shared_sandbox }}", exec, "{{ shared_pool }}", "{{ item.name }}", sh, -c, "{{ shared_switches }}"]
-      loop: "{{ molecule_yml.platforms }}"
-      loop_control:
-        label: "{{ item.name }}"
-      changed_when: true
-      when: shared_factor | length > 0
 
     - name: Tell Molecule where they are
       ansible.builtin.copy:

@@ -87,5 +87,5 @@ def make_untidy(lab) -> None:
     for host in lab.hosts:
         lab.pool.exec(host, "sh", "-ec", USER)
     (lab.folder / "vault-password").write_text(VAULT_PASSWORD, encoding="utf-8")
-    lab.more["ANSIBLE_VAULT_PASSWORD_FILE"] = str(lab.folder / "vault-password")
+    lab.settings["ANSIBLE_VAULT_PASSWORD_FILE"] = str(lab.folder / "vault-password")
     lab.write_inventory = as_project

@@ -4,7 +4,7 @@
 
 """A controller that reaches nothing but the ssh of one jump host.
 
-Plays run in the network of a host of their own, so the test still reaches the nodes.
+Playbooks run in the network of a host of their own, so the test still reaches the nodes.
 """
 
 from __future__ import annotations
@@ -16,27 +16,25 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import hosts as sandbox
+from inventories import as_json
 from lab import Lab
 
-GATE, CONTROLLER = "gate", "desk"
-SAID = "The requests go through the hosts"
-FIREWALL = """table ip closed
-delete table ip closed
-table ip closed {
+JUMP_HOST, CONTROLLER = "bastion", "desk"
+FIREWALL = """table ip closed {
   chain leaving {
     type filter hook output priority filter;
     oifname "lo" accept
     ip daddr %s tcp dport 22 accept
-    meta l4proto tcp %s
+    meta l4proto tcp drop
     reject
   }
 }
 """
-CONFIG = """Host gate
+CONFIG = """Host bastion
   HostName %s
   ProxyJump none
 Host *
-  ProxyJump gate
+  ProxyJump bastion
   User root
   IdentityFile %s
   StrictHostKeyChecking no
@@ -46,50 +44,33 @@ Host *
   ServerAliveInterval 5
   ServerAliveCountMax 2
 """
-NO_FORWARDING = (
-    "echo 'AllowTcpForwarding no' > /etc/ssh/sshd_config.d/05-gate.conf && systemctl reload ssh"
-)
-SHARED = "-o ControlMaster=auto -o ControlPersist=60s"
+NO_FORWARDING = """
+echo 'AllowTcpForwarding no' > /etc/ssh/sshd_config.d/05-closed.conf && systemctl reload ssh
+"""
 
 
-def close_ports(lab: Lab, how: str) -> None:
-    """``how``: what the firewall does, in the words of nft."""
-    words = ["ip", "netns", "exec", lab.pool.netns(CONTROLLER), "nft", "-f", "-"]
-    subprocess.run(words, input=FIREWALL % (lab.pool.ip(GATE), how), text=True, check=True)
+def without_ssh_options(groups: dict, stem: Path) -> Path:
+    del groups["aether_nodes"]["vars"]["ansible_ssh_common_args"]
+    return as_json(groups, stem)
 
 
 @contextlib.contextmanager
-def behind_a_gate(lab: Lab) -> Iterator[Path]:
-    """Packets to other ports are dropped. Returns the configuration of ssh, which the plays get."""
-    lab.pool.up([GATE, CONTROLLER])
-    close_ports(lab, "drop")
+def behind_a_jump_host(lab: Lab) -> Iterator[None]:
+    """Run the lab's playbooks on that controller. The members' sshd forwards nothing."""
+    lab.pool.up([JUMP_HOST, CONTROLLER])
+    lab.pool.exec(CONTROLLER, "nft", "-f", "-", input=FIREWALL % lab.pool.ip(JUMP_HOST))
     for host in lab.hosts:
-        lab.pool.exec(host, "sh", "-c", NO_FORWARDING)
+        lab.shell(host, NO_FORWARDING)
     config = lab.folder / "ssh.cfg"
-    config.write_text(CONFIG % (lab.pool.ip(GATE), sandbox.ssh_key()), encoding="utf-8")
-    command, more = lab.command, lab.more
-    inside = ["nsenter", "--net=/run/netns/" + lab.pool.netns(CONTROLLER)]
-
-    def from_the_controller(*arguments, **variables):
-        words = [*inside, *command(*arguments, **variables)]
-        for path in lab.folder.glob("inventory-*.json"):  # they have the options of the sandbox
-            text = path.read_text(encoding="utf-8")
-            given = ', "ansible_ssh_common_args": "%s"' % " ".join(sandbox.SSH_OPTIONS)
-            path.write_text(text.replace(given, ""), encoding="utf-8")
-        return words
-
+    config.write_text(CONFIG % (lab.pool.ip(JUMP_HOST), sandbox.ssh_key()), encoding="utf-8")
+    lab.program = ["nsenter", f"--net=/run/netns/{lab.pool.netns(CONTROLLER)}", *lab.program]
+    lab.write_inventory = without_ssh_options
+    lab.settings["ANSIBLE_SSH_ARGS"] = f"-F {config} -o ControlMaster=auto -o ControlPersist=60s"
     with tempfile.TemporaryDirectory() as sockets:
-        lab.command = from_the_controller
-        lab.more = {
-            **more,
-            "ANSIBLE_SSH_ARGS": "-F %s %s" % (config, SHARED),
-            "ANSIBLE_SSH_CONTROL_PATH_DIR": sockets,
-        }
+        lab.settings["ANSIBLE_SSH_CONTROL_PATH_DIR"] = sockets
         try:
-            yield config
+            yield
         finally:
-            del lab.command
-            lab.more = more
             for shared in Path(sockets).iterdir():
-                end = ["ssh", "-F", "/dev/null", "-O", "exit", "-S", str(shared), GATE]
+                end = ["ssh", "-F", "/dev/null", "-O", "exit", "-S", str(shared), JUMP_HOST]
                 subprocess.run(end, capture_output=True, check=False)

@@ -20,6 +20,7 @@ from hosts import wait_for
 from hosts_rootfs import install_packages
 
 CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy.cfg"
+CA_FILE = "/etc/aether-ca.pem"  # in the manual
 KEEPER_PORT = 9186
 GREEN_PORT = ":8270"  # with aether_instance: green
 GREEN_KEEPER_PORT = 9386
@@ -52,17 +53,22 @@ def has_checked_all(stats: Path) -> bool:
     return bool(servers) and all(server["check_duration"] for server in servers)
 
 
-@contextlib.contextmanager
-def haproxy(members: Sequence[str]) -> Iterator[str]:
-    """Yields its HOST:PORT. Without keepers it checks what the nodes offer themselves."""
-    green = [member for member in members if member.endswith(GREEN_PORT)]
-    config = CONFIG.with_name("haproxy_blue_green.cfg") if green else CONFIG
-    text = re.sub(r"    server .*\n", "", config.read_text(encoding="utf-8"))
+def configuration(members: Sequence[str], ca_file: Path) -> str:
+    """Return the manual's configuration, with these members as its servers."""
+    example = CONFIG.with_name("haproxy-tls.cfg").read_text(encoding="utf-8")
+    tls = re.search(r"server n1 \S+ (.*)", example)[1].replace(CA_FILE, str(ca_file))
+    text = re.sub(r"    server .*\n", "", example)
     text += f"    http-after-response set-header {SERVER_HEADER} %si\n"
-    text += "".join("    server s%d %s\n" % entry for entry in enumerate(members))
-    text = text.replace(f"{GREEN_PORT}\n", f"{GREEN_PORT} port {GREEN_KEEPER_PORT}\n")
-    if not green and not any(map(has_keeper, members)):
-        text = text.replace("/ready", "/health/ready").replace(str(KEEPER_PORT), "8080")
+    for number, member in enumerate(members):
+        port = GREEN_KEEPER_PORT if member.endswith(GREEN_PORT) else KEEPER_PORT
+        text += f"    server s{number} {member} {tls} port {port}\n"
+    return text
+
+
+@contextlib.contextmanager
+def haproxy(members: Sequence[str], ca_file: Path) -> Iterator[str]:
+    """Run HAProxy for the members' HOST:PORT, and yield its own."""
+    text = configuration(members, ca_file)
     with socket.create_server(("127.0.0.1", 0)) as port, tempfile.TemporaryDirectory() as folder:
         stats = Path(folder, "stats")
         file = Path(folder, "haproxy.cfg")

@@ -14,22 +14,24 @@ import fcntl
 import json
 import os
 import random
+import secrets
 import shutil
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from client import REQUESTS_PER_SECOND, Ask, Requests
+from client import REQUESTS_PER_SECOND, Requests
 from example_shop import build_shop
 from hosts_rootfs import SandboxError
-from local_node import ADDRESS
-from messages import Messages
-from quickstart_steps import FIVE, ROOT, THREE, Progress, play
+from quickstart_steps import FIVE, ROOT, THREE, Progress, outcome, play
 from request_shares import measure_shares, share_lines
-from sampler import Sampler
-from simnode.repository import path_of
+from simrc4 import admission
 from simrc4.free_ports import free_ports
+from simrc4.repository import path_of
+from simrc4.settings import derived_key
+from simrc4.witness import Watcher
 
+ADDRESS = "127.0.0.1"
 HOME = ROOT / ".dev" / "quickstart-local"
 LOCK = HOME / "lock"
 RUN = HOME / "run"
@@ -37,15 +39,11 @@ FORM = "tests/sandbox/playbooks/local_form.yml"
 GROW = "tests/sandbox/playbooks/local_grow.yml"
 TIME_FACTOR = 0.2
 CONFIG = """\
-[cluster]
-environment = "local"
-[slice]
-repositories = ["local"]
+[cloud]
+provider = "own-hosts"
 [app-http]
 enabled = true
 port = {port}
-[messaging.orders]
-topic_name = "orders"
 """
 
 
@@ -78,19 +76,10 @@ class LocalHost:
         }
 
 
-class BalancedRequests(Requests):
-    """Needs no HAProxy: it asks the members that the playbook has put in service."""
-
-    def __init__(self, hosts: Sequence[LocalHost], paths: Sequence[str]):
-        super().__init__([host.application for host in hosts], asks=[Ask(path) for path in paths])
-        self._hosts = hosts
-
-    def start_balancer(self) -> None:
-        pass
-
-    def destination(self) -> str:
-        in_service = [host for host in self._hosts if (host.folder / "in_service").exists()]
-        return random.choice(in_service or self._hosts).application
+def balanced(hosts: Sequence[LocalHost]) -> str:
+    """Choose one of the members that the playbook has put in service, as a load balancer would."""
+    in_service = [host for host in hosts if (host.folder / "in_service").exists()]
+    return random.choice(in_service).application
 
 
 @contextlib.contextmanager
@@ -116,7 +105,7 @@ def make_host(name: str) -> LocalHost:
 
 def install_shop() -> list[str]:
     """Put the example application into the nodes' repository, and return its routes."""
-    paths = build_shop(RUN, section="messaging.orders")
+    paths = build_shop(RUN)
     for jar in RUN.glob("*.jar"):
         name, version = jar.stem.split("-")
         target = RUN / "repository" / path_of(f"org.example:{name}:{version}")
@@ -125,18 +114,29 @@ def install_shop() -> list[str]:
     return paths
 
 
-def write_inventory(name: str, hosts: Sequence[LocalHost]) -> Path:
+def install_adapter() -> None:
+    """Write the files by which a simulated node knows that it has the admission adapter."""
+    for name, text in ((admission.CLASS, ""), (admission.SERVICE, "OwnHosts\n")):
+        file = RUN / "admission" / name
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text, encoding="utf-8")
+
+
+def write_inventory(name: str, hosts: Sequence[LocalHost], secret: str) -> Path:
     common = {
         "ansible_connection": "local",
         "ansible_python_interpreter": "{{ ansible_playbook_python }}",
         "aether_bundle": False,  # a support bundle needs hosts
         "local_endpoints": [f"{host.name}={host.url}" for host in hosts],
+        "local_key": derived_key(secret),
         "local_lock": str(LOCK),
-        "local_peers": [f"{host.name}:{ADDRESS}:{host.cluster_port}" for host in hosts],
+        "local_peers": [f"{host.name}-1:{ADDRESS}:{host.cluster_port}" for host in hosts[:3]],
+        "local_secret": secret,
         "local_time_factor": TIME_FACTOR,
     }
     group = {"hosts": {host.name: host.variables() for host in hosts}, "vars": common}
     path = RUN / f"{name}.json"
+    path.touch(mode=0o600)
     path.write_text(json.dumps({"local_nodes": group}, indent=2), encoding="utf-8")
     return path
 
@@ -149,29 +149,21 @@ def keep_ansible_in_the_clone() -> None:
     )
 
 
-def grow_under_traffic(hosts: Sequence[LocalHost], paths: Sequence[str]) -> None:
-    """Raises SandboxError if the majority or a message is lost."""
+def grow_under_traffic(hosts: Sequence[LocalHost], paths: Sequence[str], secret: str) -> None:
+    """Raises SandboxError if the majority is lost."""
     print(f"  A client sends {REQUESTS_PER_SECOND} requests a second, without retries.")
     urls = {host.name: host.url for host in hosts}
-    addresses = {host.name: f"{ADDRESS}:{host.management_port}" for host in hosts}
-    with (
-        Sampler(urls, baseline=THREE, time_factor=TIME_FACTOR, patient=True) as witness,
-        BalancedRequests(hosts, paths) as requests,
-        Messages(requests.members, "/checkout") as messages,
-    ):
-        before = measure_shares(addresses)
-        play(write_inventory("five", hosts), GROW)
-        after = measure_shares(addresses)
-    if not witness.report["majority_kept"]:
-        raise SandboxError(f"The cluster has lost its majority.\n{witness.table()}")
-    if complaints := messages.ledger.complaints(["cart"]):
+    key = derived_key(secret)
+    with Watcher(urls, key) as witness, Requests(lambda: balanced(hosts), paths) as requests:
+        before = measure_shares(urls, key)
+        play(write_inventory("five", hosts, secret), GROW)
+        after = measure_shares(urls, key)
+    if complaints := witness.complaints():
         raise SandboxError(" ".join(complaints))
     print(f"\nThe nodes end now. To see the tasks, read {GROW}.")
-    print(f"The majority was kept, and all {len(messages.ledger.acknowledged)} messages arrived.")
+    print("The majority was kept.")
     print(share_lines(before, after))
-    if requests.failures:
-        print(f"The first failed request: {requests.failures[0][1]}")
-    print(f"{requests.failed} of {requests.sent} requests failed, on simulated nodes.")
+    print(outcome(requests, "simulated"))
 
 
 def up(reason: str) -> None:
@@ -184,11 +176,13 @@ def up(reason: str) -> None:
         shutil.rmtree(RUN, ignore_errors=True)
         hosts = [make_host(name) for name in FIVE]
         paths = install_shop()
+        install_adapter()
+        secret = secrets.token_urlsafe(24)
         keep_ansible_in_the_clone()
         progress.step("Form a cluster of three simulated nodes, and deploy an application")
-        play(write_inventory("three", hosts[: len(THREE)]), FORM, brief=True)
+        play(write_inventory("three", hosts[: len(THREE)], secret), FORM, brief=True)
         progress.step("Grow the cluster to five")
-        grow_under_traffic(hosts, paths)
+        grow_under_traffic(hosts, paths, secret)
 
 
 def down() -> None:

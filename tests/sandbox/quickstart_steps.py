@@ -12,6 +12,8 @@ import tempfile
 import time
 from pathlib import Path
 
+from client import Requests
+
 ROOT = Path(__file__).resolve().parents[2]
 THREE = ["n1", "n2", "n3"]
 FIVE = [*THREE, "n4", "n5"]
@@ -25,6 +27,14 @@ class Progress:
 
     def step(self, text: str) -> None:
         print("[%3.0f s] %s" % (time.monotonic() - self.start, text), flush=True)
+
+
+def outcome(requests: Requests, nodes: str) -> str:
+    """Say what the client has seen. ``nodes``: real or simulated."""
+    count = f"{len(requests.failures)} of {requests.sent} requests failed, on {nodes} nodes."
+    if requests.failures:
+        return f"The first failed request: {requests.failures[0]}\n{count}"
+    return count
 
 
 def play(inventory: Path, playbook: str, *arguments: str, brief: bool = False) -> None:

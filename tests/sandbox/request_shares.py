@@ -6,32 +6,35 @@
 
 from __future__ import annotations
 
+import http.client
 import json
+import ssl
 import time
+import urllib.request
 from collections.abc import Mapping
 
-from client import send
-
-APRIL_COUNTERS = "/api/invocation-metrics"
-RC4_COUNTERS = "/api/v1/invocations/metrics"
+COUNTERS = "/api/v1/invocations/metrics"
 SECONDS = 5.0
 
 
-def _served(address: str, path: str) -> int | None:
+def _served(url: str, key: str, context: ssl.SSLContext | None) -> int | None:
     """Read how many calls the member's own instances have served. None without an answer."""
-    answer = send(address, "GET", path)
-    if not answer.is_success:
+    handlers = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)
+    request = urllib.request.Request(url + COUNTERS, headers={"X-API-Key": key})
+    try:
+        with urllib.request.build_opener(*handlers).open(request, timeout=10) as response:
+            return sum(entry["count"] for entry in json.load(response).get("snapshots", []))
+    except (OSError, http.client.HTTPException):
         return None
-    return sum(entry["count"] for entry in json.loads(answer.text).get("snapshots", []))
 
 
-def measure_shares(addresses: Mapping[str, str], path: str = APRIL_COUNTERS) -> str:
+def measure_shares(urls: Mapping[str, str], key: str, context: ssl.SSLContext | None = None) -> str:
     """Describe the share of each member that answers, while a client sends requests."""
-    first = {name: _served(address, path) for name, address in addresses.items()}
+    first = {name: _served(url, key, context) for name, url in urls.items()}
     time.sleep(SECONDS)
     served = {}
     for name, before in first.items():
-        after = _served(addresses[name], path)
+        after = _served(urls[name], key, context)
         if before is not None and after is not None:
             served[name] = after - before
     total = sum(served.values())

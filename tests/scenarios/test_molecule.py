@@ -16,13 +16,14 @@ from pathlib import Path
 
 import pytest
 from hosts import Pool
-from sampler import Sampler
+from lab import UNVERIFIED
+from simrc4.settings import derived_key
+from simrc4.witness import Watcher
 
 ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
-TIME_FACTOR = 0.2
-
-pytestmark = pytest.mark.timeout(4 * 3600)  # one test runs up to ten playbooks
+TIME_FACTOR = 0.1
+KEY = derived_key("a secret of the sandbox")
 
 
 def molecule(scenario: str, folder: Path, *command: str) -> Iterator[str]:
@@ -70,13 +71,12 @@ def check_runbook(pool, folder, *command, verifications):
     with closing(molecule("runbook", folder, *command)) as output:
         assert any("PLAY [Build the application]" in line for line in output)
         pool.add_witness()
-        urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts() if host != "outside"}
-        baseline = ["n1", "n2", "n3"]
-        with Sampler(urls, baseline=baseline, time_factor=TIME_FACTOR, patient=True) as witness:
+        urls = {host: f"https://{pool.ip(host)}:8080" for host in pool.hosts() if host != "outside"}
+        with Watcher(urls, KEY, UNVERIFIED) as witness:
             text = "".join(output)
     passed = re.findall(r"\d+ passed", text)
     assert len(passed) == verifications, "Molecule skips tests that it cannot find"
-    assert witness.report["majority_kept"], witness.table()
+    assert witness.complaints() == []
     assert "The requests go through the hosts" in text
 
 

@@ -7,17 +7,14 @@
 from __future__ import annotations
 
 import re
-import socket
-import ssl
 import subprocess
 from pathlib import Path
 
 import hosts as sandbox
 import pytest
-from quickstart import HOME, POOL
+from quickstart import FIVE_HOSTS, HOME, POOL
 
 ROOT = Path(__file__).resolve().parents[2]
-MOST_FAILURES = 6  # two for each restarted member
 
 
 def run(command: str) -> str:
@@ -47,11 +44,11 @@ def taken_down():
 
 def test_from_nothing_to_five_under_traffic_and_again():
     first = run("ANSIBLE_STDOUT_CALLBACK=pragmatica.aether.progress bin/quickstart")
-    assert "without TLS" in first and "5 of 5 healthy" in first, first
+    assert "5 of 5 healthy" in first and "There is a downtime" not in first, first
     assert "Warning" not in first and len(first.splitlines()) <= 80, first
-    assert "Step 3 of 3" in first and "Step 6 of 6" in first, first
-    counts = re.match(r"(\d+) of (\d+) requests failed", first.splitlines()[-1])
-    assert int(counts[1]) <= MOST_FAILURES and int(counts[2]) > 100, first
+    failed, sent = re.match(r"(\d+) of (\d+) requests failed", first.splitlines()[-1]).groups()
+    assert int(failed) == 0 and int(sent) > 100, first
+    assert FIVE_HOSTS.stat().st_mode & 0o077 == 0, "others can read the secret"
     shares = re.findall(r"^Requests served .*", first, re.M)
     before, after = (len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares)
     assert before == 3 and after >= 4, shares  # each slice runs on 80% of the members
@@ -66,14 +63,3 @@ def test_from_nothing_to_five_under_traffic_and_again():
     assert "there is one already" in again
     changed = re.findall(r"^n\d .*?changed=(\d+).*?failed=(\d+)", again, re.M)
     assert changed == [("0", "0")] * 5, again[-6000:]
-
-
-def test_with_tls():
-    output = run("bin/quickstart --tls")
-    assert "5 of 5 healthy" in output and "No requests were sent" in output, output
-    sandbox.Pool(POOL).add_witness()
-    with socket.create_connection((sandbox.Pool(POOL).ip("n5"), 8080), timeout=10) as connection:
-        assert (
-            ssl._create_unverified_context().wrap_socket(connection).getpeercert(binary_form=True)
-        )
-    assert (HOME / "five.json").stat().st_mode & 0o077 == 0, "others can read the secret"

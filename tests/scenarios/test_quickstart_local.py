@@ -17,8 +17,6 @@ from privileges import missing_privilege
 from quickstart_local import RUN
 from quickstart_steps import ROOT
 
-MOST_FAILURES = 6  # two for each restarted member
-
 
 def quickstart(*options, without="-sys_admin,-net_admin", **settings):
     drop = [] if missing_privilege() else ["setpriv", f"--bounding-set={without}"]
@@ -51,7 +49,7 @@ def test_three_members_grow_to_five_and_nothing_stays(tmp_path):
     assert lines[1].startswith("Sandbox hosts need ")
     assert "5 of 5 healthy" in done.stdout and "The majority was kept" in done.stdout, done.stdout
     failed, sent = map(int, re.match(r"(\d+) of (\d+) requests failed", lines[-1]).groups())
-    assert failed <= MOST_FAILURES and sent > 50, done.stdout
+    assert failed == 0 and sent > 50, done.stdout
     shares = re.findall(r"^Requests served .*", done.stdout, re.M)
     assert [len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares] == [3, 5], shares
     assert list(tmp_path.iterdir()) == []
@@ -60,13 +58,9 @@ def test_three_members_grow_to_five_and_nothing_stays(tmp_path):
     wait_for(lambda: all(map(has_ended, pid_files)), "The nodes do not end")
 
 
-@pytest.mark.parametrize(
-    ("option", "without"),
-    [("--tls", "-sys_admin"), ("--release=rc4", "-net_admin"), ("--jar=README.md", "-sys_admin")],
-)
-def test_an_option_that_needs_hosts_is_refused_in_one_line(option, without):
-    done = quickstart(option, without=without)
+@pytest.mark.parametrize("without", ["-sys_admin", "-net_admin"])
+def test_a_real_jar_is_refused_in_one_line(without):
+    done = quickstart("README.md", without=without)
     assert done.returncode == 1
-    assert re.fullmatch(
-        r"quickstart: --\w+ works only on sandbox hosts\. .* need .*\n", done.stdout
-    )
+    refusal = r"quickstart: A real JAR runs only on sandbox hosts\. .* need .*\n"
+    assert re.fullmatch(refusal, done.stdout)

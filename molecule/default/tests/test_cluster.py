@@ -6,22 +6,19 @@
 
 from __future__ import annotations
 
-MEMBERS = ["n1", "n2", "n3"]
+
+def test_each_member_votes_under_its_first_id(member):
+    assert member.voters() == ["n1-1", "n2-1", "n3-1"]
 
 
-def test_it_sees_the_members(member):
-    nodes = member.ask("/api/status")["cluster"]["nodes"]
-    assert sorted(node["id"] for node in nodes) == MEMBERS
+def test_the_host_has_noted_the_id(member):
+    assert member.host.file("/var/lib/aether/used-ids").content_string == member.name + "-1\n"
 
 
-def test_it_runs_with_the_list_of_the_members(member):
-    assert sorted(member.ask("/api/cluster/topology")["coreNodes"]) == MEMBERS
+def test_the_members_are_admitted(member):
+    assert member.admitted() == ["n1", "n2", "n3"]
 
 
-def test_the_members_are_on_duty(member):
-    states = {e["nodeId"]: e["state"] for e in member.ask("/api/nodes/lifecycle")}
-    assert states == dict.fromkeys(MEMBERS, "ON_DUTY")
-
-
-def test_a_member_leads(member):
-    assert member.ask("/api/status")["leader"] in MEMBERS
+def test_the_management_api_needs_a_key(host):
+    ask = "curl -sko /dev/null -w %s https://127.0.0.1:8080/api/v1/slices"
+    assert host.check_output(ask, "%{http_code}") == "401"

@@ -7,44 +7,32 @@
 from __future__ import annotations
 
 
-def test_the_service_runs_and_is_enabled(host):
-    service = host.service("aether")
-    assert service.is_running and service.is_enabled
+def test_the_node_and_the_keeper_run_and_are_enabled(host):
+    for name in ("aether", "aether-keeper"):
+        assert host.service(name).is_running and host.service(name).is_enabled
 
 
-def test_the_keeper_runs_and_is_enabled(host):
-    service = host.service("aether-keeper")
-    assert service.is_running and service.is_enabled
+def test_systemd_starts_the_node_again(host):
+    assert host.check_output("systemctl show aether --property Restart --value") == "always"
 
 
 def test_no_lock_is_left(host):
     assert not host.file("/run/aether.lock").exists
 
 
-def test_the_unit_fits_a_jvm_that_takes_part_in_a_cluster(host, member):
-    unit = host.file("/etc/systemd/system/aether.service").content_string
-    assert "SuccessExitStatus=143" in unit and "MemoryDenyWriteExecute=true" not in unit
-    assert int(unit.split("RestartSec=")[1].split()[0]) >= 30
-    assert "--node-id=%s " % member.name in unit
-
-
-def test_the_unit_lists_every_member_in_the_inventorys_order(host):
-    peers = host.file("/etc/systemd/system/aether.service").content_string.split("--peers=")[1].split()[0].split(",")
-    assert [peer.split(":")[0] for peer in peers] == ["n1", "n2", "n3"]
-
-
 def test_the_node_does_not_run_as_root(host):
-    user = host.check_output("ps -o user= -C java").split()
-    assert user == ["aether"]
+    assert host.check_output("ps -o user= -C java").split() == ["aether"]
 
 
 def test_the_configuration_is_not_for_everybody(host):
     toml = host.file("/etc/aether/aether.toml")
-    assert toml.mode == 0o640 and toml.group == "aether"
+    assert (toml.mode, toml.group) == (0o640, "aether")
 
 
-def test_no_file_of_variables_is_made_where_none_are_given(host):
-    assert not host.file("/etc/aether/aether.env").exists  # only with aether_extra_env
+def test_only_root_decides_who_is_admitted(host):
+    for path in ("launcher/members", "current/admission/OwnHosts.class"):
+        file = host.file(f"/opt/aether/{path}")
+        assert (file.user, file.mode) == ("root", 0o644)
 
 
 def test_the_release_is_named_by_its_checksum(host):

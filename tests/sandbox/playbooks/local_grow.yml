@@ -4,59 +4,44 @@
 ---
 # Aether's scaling runbook with the modules, for nodes that are local processes.
 # On your own hosts use the playbook add_node, which also plans, locks, resumes and rolls back.
-- name: Give one node after the other the peer list of five
-  hosts: n1,n4,n2,n3,n5  # the safe order while n1 leads: docs/product.md, section 2
+- name: Open two seats
+  hosts: n1
   gather_facts: false
-  serial: 1
-  max_fail_percentage: 0
   module_defaults: &cluster
     group/pragmatica.aether.aether:
       endpoints: "{{ local_endpoints }}"
-  vars:
-    local_is_member: "{{ inventory_hostname in ['n1', 'n2', 'n3'] }}"
+      api_key: "{{ local_key }}"
+    ansible.builtin.uri:
+      headers: {X-API-Key: "{{ local_key }}"}
+      use_proxy: false
   tasks:
-    - name: Prepare a member for its restart
-      when: local_is_member
-      block:
-        - name: Keep the client away from the member
-          ansible.builtin.file:
-            path: "{{ local_folder }}/in_service"
-            state: absent
+    - name: Admit the new nodes
+      ansible.builtin.copy:
+        dest: "{{ inventory_dir }}/members"
+        content: "{{ groups.local_nodes | join('\n') }}"
+        mode: "0644"
 
-        - name: Drain the member
-          pragmatica.aether.aether_drain:
-            name: "{{ inventory_hostname }}"
-            make_room: true
-            allow: [unhealthy]  # new nodes do not run yet; the majority is still checked
+    - name: Read the version of the cluster's configuration
+      ansible.builtin.uri:
+        url: http://127.0.0.1:{{ local_management_port }}/api/v1/cluster/config
+      register: local_config
 
-        - name: Check that the cluster survives losing the member
-          pragmatica.aether.aether_quorum_check:
-            without: ["{{ inventory_hostname }}"]
-            timeout: 300
+    - name: Scale the cluster to five seats
+      ansible.builtin.uri:
+        url: http://127.0.0.1:{{ local_management_port }}/api/v1/cluster/scale
+        method: POST
+        body: '{"role": "core", "count": 5, "expectedVersion": {{ local_config.json.configVersion }}}'
+        body_format: json
+      changed_when: true
 
-    - name: Start the node
+- name: Start both new nodes, which get their seats together
+  hosts: n4,n5
+  gather_facts: false
+  max_fail_percentage: 0
+  module_defaults: *cluster
+  tasks:
+    - name: Start the new nodes
       ansible.builtin.import_tasks: tasks/local_start.yml
-
-    - name: Wait for the node
-      ansible.builtin.import_tasks: tasks/local_join.yml
-
-    - name: Restore the instances that the drain has taken
-      pragmatica.aether.aether_drain:
-        name: "{{ inventory_hostname }}"
-        state: active
-      when: local_is_member
-
-    - name: Check that the cluster has its majority
-      pragmatica.aether.aether_quorum_check:
-        timeout: 300
-      register: local_quorum
-
-    - name: Show the step
-      ansible.builtin.debug:
-        msg: >-
-          {{ inventory_hostname }}
-          {{ local_is_member | ternary('was drained and restarted', 'has joined') }}.
-          {{ local_quorum.msg }}
 
 - name: Scale the slices to all five members
   hosts: n1

@@ -6,26 +6,25 @@
 
 from __future__ import annotations
 
-MEMBERS = ["n1", "n2", "n3"]
+import pytest
+
 testinfra_hosts = ["ansible://aether_nodes"]
 
 
-def test_it_runs_with_the_new_peer_list(member):
-    assert sorted(member.ask("/api/cluster/topology")["coreNodes"]) == MEMBERS
+def test_three_vote_and_none_has_restarted(member):
+    assert member.voters() == ["n1-1", "n2-1", "n3-1"]
+    assert member.admitted() == ["n1", "n2", "n3"]
 
 
-def test_no_drain_and_no_lock_is_left(member):
-    states = {entry["nodeId"]: entry["state"] for entry in member.ask("/api/nodes/lifecycle")}
-    assert {states[name] for name in MEMBERS} == {"ON_DUTY"}
-    assert not member.host.file("/run/aether.lock").exists
+def test_the_slices_have_followed_the_members(member):
+    assert member.instances() == {"cart": ["ACTIVE"] * 3, "checkout": ["ACTIVE"] * 3}
+    assert member.serves_the_shop()
 
 
-def test_the_slices_have_their_instances(member):
-    assert member.slices() == {
-        "org.example:cart:1.0.0": ["ACTIVE"] * 3,
-        "org.example:checkout:1.0.0": ["ACTIVE"] * 3,
-    }
+def test_no_lock_is_left(host):
+    assert not host.file("/run/aether.lock").exists
 
 
-def test_every_route_answers(member):
-    assert [member.status_of("/cart"), member.status_of("/checkout")] == [200, 200]
+@pytest.mark.parametrize("source", ["outside", "n4", "n5"])
+def test_strangers_and_removed_hosts_reach_only_the_application(member, source):
+    assert member.ports_open_to(source) == ["application"]
