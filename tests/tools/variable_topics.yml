@@ -52,7 +52,6 @@
     - aether_extra_env
     - aether_repositories
     - aether_environment
-    - aether_sync_interval_ms
     - aether_restart_sec
     - aether_stop_timeout
 

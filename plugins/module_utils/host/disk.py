@@ -25,7 +25,7 @@ from urllib.parse import quote
 from ..basics.errors import Data
 from .jars.archive import HEAD, SLICE_MANIFESTS, UnfitJar, opened
 from .jars.jar_folder import JarFolder, path_of
-from .notes.notes import DRAINS, OF_JOBS
+from .notes.notes import OF_JOBS
 from .system.file_access import as_user, hand_over, write_whole
 
 MOST_STATES = 5  # of jobs; the newest ones stay
@@ -59,15 +59,6 @@ class Disk(JarFolder):
         done = subprocess.run(words, capture_output=True, check=False)
         _before, found, after = done.stdout.decode("utf-8", "replace").rpartition(text)
         return "\n".join((found + after).splitlines()[:lines]) if found else ""
-
-    def read_drains(self) -> list[str]:
-        """The texts of the notes."""
-        found = []
-        with as_user(self._owner):
-            for path in Path(self.data, DRAINS).glob("*.json"):
-                with suppress(OSError, ValueError):
-                    found.append(path.read_text(encoding="utf-8"))
-        return found
 
     def has_intents(self, folder: str | None) -> bool:
         """Whether a drain that ran on this host has left a note. See alpha/instances/intents.py."""
@@ -129,7 +120,6 @@ class OwnDisks:
 
     is_whole_cluster = False
     cluster = ""
-    drain_notes: Mapping[str, list[str]] = {}
     surveys: Mapping[str, Data] = {}
 
     def __init__(self, folders: Mapping[str, Disk]):

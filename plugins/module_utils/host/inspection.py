@@ -96,13 +96,6 @@ def described(module: Any, path: str) -> str:
     return line + " " + module.sha256(path) if is_file else line
 
 
-def _drains_on(disk: Disk) -> list[str]:
-    try:
-        return disk.read_drains()
-    except OSError:  # the node's user does not exist yet
-        return []
-
-
 def other_nodes(service: str) -> list[str]:
     """List the services of other clusters' nodes that run on this host."""
     units = [path for path in glob(UNIT % "*") if "Description=Aether node " in read_text(path)]
@@ -204,8 +197,6 @@ def inspect_host(module: Any) -> HostState:
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
         stale_lock=stale_lock(given["lock_path"]),
-        has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
-        drains=_drains_on(disk),
         has_states=os.path.exists(given["state_dir"]),
         saved_states=saved_states,
         state_reports=state_reports(given["state_dir"], unit["InvocationID"] if is_active else ""),

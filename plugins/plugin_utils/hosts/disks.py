@@ -83,16 +83,6 @@ class HostDisks:
         }
 
     @cached_property
-    def drain_notes(self) -> dict[str, list[str]]:
-        """By node, the notes of drains that this run found when it inspected the host."""
-        by_node = {}
-        for node, variables in zip(self._hosts, self._inventory.nodes):
-            notes = HostResults(variables).drain_notes
-            if notes is not None:
-                by_node[node] = list(notes)
-        return by_node
-
-    @cached_property
     def surveys(self) -> dict[str, Any]:
         """By node, the JARs that this run found when it inspected the host."""
         return {

@@ -183,10 +183,6 @@ def for_status(inventory: Inventory) -> list[Data]:
     return found
 
 
-def wrong_settings(variables, _generation, members):  # shim
-    return setting_errors(variables, members.names)
-
-
 def setting_errors(variables: HostVariables, names: Sequence[str]) -> list[str]:
     """Why a node cannot have the variables of its host. The plan and the preflight ask this."""
     if not HostResults(variables).is_inventory_checked:  # a play without check_inventory.yml

@@ -10,7 +10,7 @@ from ansible.errors import AnsibleError
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.members.member_step import MemberStep
-from ...module_utils.cluster.members.plan import Step
+from ...module_utils.cluster.members.plan import Start, Step
 from ...module_utils.host.installed.running import NOT_OURS
 from ..inventory.cluster import SERVICE_OPTIONS, Inventory, member_of, members_of
 from ..run.build_step import repositories_of
@@ -40,7 +40,7 @@ def next_start(inventory: Inventory) -> Data:
         raise AnsibleError(with_code(message, "configuration"))
     entries = tuple(state.peers or (member["peer"] for member in members_of(inventory.nodes)))
     step = MemberStep(
-        Step(own["id"], "", entries=entries),
+        Step(own["id"], "", start=Start(entries=entries)),
         group=state.default_group,
         repositories=repositories_of(run),
     )

@@ -19,9 +19,9 @@ from ansible.utils.vars import merge_hash
 from ...module_utils.api.admin_key import admin_key
 from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.members.launch_rules import SIZES
 from ...module_utils.cluster.members.member_step import MemberStep
-from ...module_utils.cluster.members.plan import Step
-from ...module_utils.host.config.config_rules import SIZES
+from ...module_utils.cluster.members.plan import Start, Step
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import node_configuration, node_environment, setting_findings
 from ...module_utils.host.config.sections import Database
@@ -40,7 +40,7 @@ TEMPLATE = "aether_service/templates/node.service.j2"
 STOP_TIMEOUT = 40  # seconds; the node gives up its own stop after 35
 # Of a node that is not changed.
 NO_PEERS = ("n1:h:1",)
-NO_STEP = MemberStep(Step("n1", "", entries=NO_PEERS))
+NO_STEP = MemberStep(Step("n1", "", start=Start(entries=NO_PEERS)))
 
 
 class NodeFiles:
@@ -48,7 +48,7 @@ class NodeFiles:
 
     def __init__(self, variables: Variables, step: MemberStep = NO_STEP):
         self.variables, self.step = variables, step
-        self.node_id = step.planned.node_id or step.planned.node
+        self.node_id = step.planned.start.node_id or step.planned.node
         self.wanted = merge_hash(self["config"], self["host_config"])
         derives_key = self["app_access"] != "public" and bool(self["cluster_secret"])
         self.has_keys = has_keys(variables) or derives_key
@@ -139,7 +139,7 @@ class NodeFiles:
         )
 
     def unit(self) -> str:
-        addresses = dict(entry.split(":")[:2] for entry in self.step.planned.entries)
+        addresses = dict(entry.split(":")[:2] for entry in self.step.planned.start.entries)
         return unit(
             TEMPLATE,
             self.variables,

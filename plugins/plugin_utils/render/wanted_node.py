@@ -16,7 +16,7 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.members.member_step import MemberStep
-from ...module_utils.cluster.members.plan import Step
+from ...module_utils.cluster.members.plan import Start, Step
 from ...module_utils.host.config.description import (
     digest,
     permissions,
@@ -37,7 +37,7 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
     ``seen``: of _aether_host_info. What a plan decides stays as it is there, such as the peer list.
     """
     step = MemberStep(
-        Step(node_id, "", entries=tuple(seen["peers"] or NO_PEERS)),
+        Step(node_id, "", start=Start(entries=tuple(seen["peers"] or NO_PEERS))),
         group=seen["default_group"],
         repositories=tuple(seen["repositories"]),
     )
@@ -56,7 +56,6 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
         "has_keys": node.has_keys,
         "readable_passwords": node.readable_passwords(),
         "environment": sorted(node.environment),
-        "enabled": True,
         "ports": {name: value_of(name, variables) for name in USE_PORT},
         "user": node["user"],
         "group": node.group,

@@ -21,7 +21,6 @@ aether_config: {}
 aether_host_config: {}
 aether_app_access: api_key
 aether_extra_env: {}
-aether_sync_interval_ms: 300
 aether_user: aether
 aether_install_dir: /opt/aether
 aether_config_dir: /etc/aether

@@ -99,14 +99,6 @@ argument_specs:
         description: >-
           Environment variables of the node, written to a file that only root reads. Put quotes
           around a value that YAML would read as something else, such as C(1.10) or C(yes).
-      aether_sync_interval_ms:
-        type: int
-        default: 300
-        description: >-
-          How many milliseconds a starting node waits before it asks the others for the cluster's
-          state. Aether varies the wait by up to half. With Aether's own default of 5000, a write
-          that arrives in that time leaves the node out of sync. With less than 300, the state may
-          be lost when the cluster loses its majority.
       aether_user:
         type: str
         default: aether

@@ -25,7 +25,6 @@ argument_specs:
       aether_host_config: *as_in_roll
       aether_app_access: *as_in_roll
       aether_extra_env: *as_in_roll
-      aether_sync_interval_ms: *as_in_roll
       aether_user: *as_in_roll
       aether_user_group: *as_in_roll
       aether_install_dir: *as_in_roll

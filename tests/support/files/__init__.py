@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Makes and reads the files that tests need: JARs, certificates and saved states."""
+"""Makes and reads the files that tests need: JARs and saved states."""

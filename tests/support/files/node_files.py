@@ -14,12 +14,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 
 ENTRIES = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090"]
+SECRET = {"aether_cluster_secret": "a secret of the cluster"}
 STEP = {
     "node": "n1",
-    "api": "v1",
     "action": "restart",
     "entries": ENTRIES,
-    "endpoints": ["n1=http://192.0.2.1:8080"],  # where the controller reaches it
     "repositories": ["local", "builtin"],
 }
 
@@ -27,7 +26,7 @@ STEP = {
 def files(**variables):
     """{name: content} of the node's files."""
     given = {"aether_" + name: value for name, value in variables.items()}
-    found = NodeFiles(given, MemberStep(**STEP)).service()["files"]
+    found = NodeFiles({**SECRET, **given}, MemberStep.from_data(STEP)).files()
     return {
         file["path"].rpartition("/")[2]: file.get("content")
         or b64decode(file.get("secret_content", "")).decode()

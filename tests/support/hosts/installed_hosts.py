@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from types import SimpleNamespace
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
@@ -17,7 +16,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall i
     installation,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
     NodeFiles,
 )
 
@@ -46,14 +44,12 @@ class Host:
         folders = {option: str(self.root / (place + name)) for option, place in places.items()}
         return {**folders, "user": USER, "group": USER, **other}
 
-    def install(self, name="aether", api="v1", **other):
+    def install(self, name="aether", **other):
         given = self.given(name, **other)
         variables = {"aether_" + option: given[option] for option in given if option != "group"}
-        self.write(
-            "units/%s.service" % name, NodeFiles(variables, replace(NO_STEP, api=api)).unit()
-        )
+        self.write("units/%s.service" % name, NodeFiles(variables).unit())
         self.write(given["install_dir"] + "/" + RELEASE)
-        self.write(given["install_dir"] + "/booting.py")
+        self.write(given["install_dir"] + "/launcher/members")
         self.write(given["config_dir"] + "/aether.toml", MARK)
         self.write(given["config_dir"] + "/secrets.env", with_lines("", 'KEY="secret"\n'))
         self.write(given["data_dir"] + "/repository/a.jar")

@@ -29,7 +29,6 @@ def entry(name, state="free", **changes):
         cluster_port=8090,
         management_port=8080,
         app_http_port=8070,
-        cluster_protocol="quic",
         heap="512m",
         endpoint="",
         profile="",

@@ -20,6 +20,7 @@ from ansible.module_utils.common.parameters import PASS_VARS
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import scrubbed
+from simrc4.world import SECRET
 
 from support.hosts.modules import call
 
@@ -111,4 +112,9 @@ WAYS = pytest.mark.parametrize("through", [shipped, inside])
 
 
 def told(cluster):
-    return {"endpoints": cluster.endpoint_list(), "connect_timeout": 0.5, "read_timeout": 0.7}
+    return {
+        "endpoints": cluster.endpoint_list(),
+        "cluster_secret": SECRET,
+        "connect_timeout": 0.5,
+        "read_timeout": 0.7,
+    }

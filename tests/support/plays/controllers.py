@@ -15,8 +15,9 @@ from pathlib import Path
 
 from ansible.release import __version__ as ansible_version
 from environments import CORES, core
-from lab import ROOT
+from simrc4.world import SECRET
 
+ROOT = Path(__file__).resolve().parents[3]
 OLDEST = min(CORES)
 NEWEST = ".".join(ansible_version.split(".")[:2])  # that this Python supports
 
@@ -34,16 +35,18 @@ class Controller:
         self.folder = folder
         hosts = {
             node: {
-                "aether_cluster_port": ports[0],
-                "aether_management_port": ports[1],
+                "aether_cluster_port": cluster.ports(node)[1],
+                "aether_management_port": cluster.ports(node)[2],
                 "aether_lock_path": str(folder / ("lock-" + node)),
             }
-            for node, ports in cluster.ports.items()
+            for node in cluster.runs
         }
         shared = {
             "ansible_host": "127.0.0.1",
             "ansible_connection": "local",
             "ansible_become": False,
+            "aether_cluster_secret": SECRET,
+            "aether_tls": False,
             "ansible_python_interpreter": sys.executable,
         }
         inventory = {"aether_nodes": {"hosts": hosts, "vars": shared}}

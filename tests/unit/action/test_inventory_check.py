@@ -27,14 +27,16 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.ignore
     unread_folders,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
+from support.hosts.closed_ports import closed_port
 from support.plays.own_plays import NOWHERE, ROOT, Play
 
 NODES = ["n1", "n2", "n3"]
+UNREACHABLE = {**NOWHERE, "ansible_port": closed_port()}
 
 
 def ansible(folder, *arguments, variables=None, groups=None):
     """(exit code, what is shown) of a play about three hosts that nobody can reach."""
-    members = {"hosts": dict.fromkeys(NODES, NOWHERE), "vars": variables or {}}
+    members = {"hosts": dict.fromkeys(NODES, UNREACHABLE), "vars": variables or {}}
     (folder / "hosts").mkdir(exist_ok=True)
     inventory = folder / "hosts" / "all.json"
     inventory.write_text(json.dumps(dict(groups or {}, aether_nodes=members)), encoding="utf-8")
@@ -197,12 +199,12 @@ def test_the_group_in_the_command_is_that_of_the_inventory(monkeypatch):
 def test_values_that_cannot_be_used_are_refused_at_once(tmp_path):
     """A change needs every variable, status only those that lead to the members."""
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    wrong = {"aether_jar": "{{ folder }}/a.jar", "aether_restart_sec": "soon"}
+    wrong = {"aether_jar": "{{ folder }}/a.jar", "aether_stop_timeout": "soon"}
     given = dict(local, aether_heap="{{ ansible_facts.memtotal_mb }}m", **wrong)
     check = {"import_playbook": "pragmatica.aether.check_inventory"}
     change = write_play(tmp_path, dict(check, vars={"aether_change": "start"}))
     code, shown = ansible(tmp_path, change, variables=given)
-    assert code == 2 and "aether_restart_sec of n1, n2, n3 is 'soon'." in shown, shown
+    assert code == 2 and "aether_stop_timeout of n1, n2, n3 is 'soon'." in shown, shown
     assert "aether_jar of n1, n2, n3 has a template ({{ folder }}/a.jar) that" in shown
     assert "aether_heap" not in shown  # its facts were gathered
     code, shown = ansible(tmp_path, write_play(tmp_path, check), variables=given)

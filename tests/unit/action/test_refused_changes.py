@@ -137,10 +137,10 @@ def test_an_address_that_leads_every_host_to_itself():
 
 
 def test_a_variable_of_a_host_in_another_form():
-    found = checked(aether_remove=["n4", "n5"], aether_sync_attempts="")["translated"]
+    found = checked(aether_remove=["n4", "n5"], aether_balancer_checks="")["translated"]
     assert {entry["name"]: entry["value"] for entry in found} == {
         "aether_remove": "n4,n5",
-        "aether_sync_attempts": 8,
+        "aether_balancer_checks": 5,
     }
 
 

@@ -5,9 +5,11 @@
 """Options that do not fit together are refused alike, on the controller and on a host."""
 
 import pytest
+from support.hosts.closed_ports import closed_port
 from support.plays.actions import WAYS
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*found in sys.modules")  # each runs both ways
+ENDPOINT = f"n1=http://127.0.0.1:{closed_port()}"
 CART = "org.example:cart:1.0.0"
 SHOP = "org.example:shop:1.0.0"
 
@@ -35,7 +37,7 @@ SHOP = "org.example:shop:1.0.0"
     ],
 )
 def test_bad_options_have_the_code_bad_input(through, module, options, words):
-    code, result = through("aether_" + module, endpoints=["n1=http://127.0.0.1:1"], **options)
+    code, result = through("aether_" + module, endpoints=[ENDPOINT], **options)
     assert (code, result["changed"], result["failure"]["kind"]) == (1, False, "bad_input")
     assert words in result["msg"]
     assert result["msg"].endswith(". [bad_input]")

@@ -40,15 +40,13 @@ def test_without_force_only_a_missing_file_is_written(machine):
         assert machine.read("library") == "first"
 
 
-def test_a_unit_of_others_is_overwritten_only_on_request(machine):
+def test_a_unit_of_others_is_not_overwritten(machine):
     (machine.folder / "unit").write_text("by hand\n", encoding="utf-8")
     ours = "# Managed by the collection pragmatica.aether.\n"
     files = [machine.file("toml", ours), machine.file("unit", ours)]
     answer, asked = machine.run(files=files, state="restarted", fails=True)
     assert answer["msg"].endswith("[not_ours]") and asked == []
     assert machine.read("unit") == "by hand\n" and not (machine.folder / "toml").exists()
-    machine.run(files=files, replace_foreign=True)
-    assert machine.read("unit") == ours
 
 
 @pytest.mark.lengthy

@@ -78,7 +78,10 @@ def install_exporter(machine, folder, files=None, **options):
         {"exporter/backup.py": "pass"},
         {"exporter/metrics.py": "pass"},
         {"aether/scripts/report.py": "pass"},
-        {"aether/booting.py": OURS, "aether/releases/0123456789ab/aether-node.jar": "a JAR"},
+        {
+            "aether/launcher/aether_launcher.py": OURS,
+            "aether/releases/0123456789ab/aether-node.jar": "a JAR",
+        },
         {"aether_keeper.py": OURS, "aether/saving/keeping.py": OURS},
     ],
     ids=["removed", "replaced", "deep", "of the node", "of the keeper"],

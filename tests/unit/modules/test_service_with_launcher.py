@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""_aether_service and _aether_admission direct the launcher of a node of 1.0.0-rc4."""
+"""_aether_service and _aether_admission direct the launcher of a node."""
 
 from __future__ import annotations
 

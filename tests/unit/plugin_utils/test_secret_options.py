@@ -22,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed i
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import corrected
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render import node_files
+from support.files.node_files import SECRET as OF_CLUSTER
 from support.files.node_files import STEP, files
 
 PATH = "/etc/aether/secrets.options"
@@ -55,14 +56,14 @@ HARMLESS = [
 
 def node(**variables):
     given = {f"aether_{name}": value for name, value in variables.items()}
-    return node_files.NodeFiles(given, MemberStep(**STEP))
+    return node_files.NodeFiles({**OF_CLUSTER, **given}, MemberStep.from_data(STEP))
 
 
 @pytest.mark.parametrize("option", SECRET)
 def test_a_secret_is_only_in_a_file_of_the_node(option):
     made = node(java_options=["-Xss1m", option, "-Da=b"], user="shop")
     assert "sesame" not in json.dumps(made.service())
-    assert f" -Xss1m @{PATH} -Da=b -jar " in made.unit()
+    assert f" -Xss1m @{PATH} -Da=b -cp " in made.unit()
     (file,) = [file for file in made.files() if file["path"] == PATH]
     assert (file["owner"], file["mode"], running.text_of(file)) == ("shop", "0600", f'"{option}"\n')
 
@@ -77,19 +78,13 @@ def test_the_secret_of_an_earlier_release_is_not_shown(option):
 
 def test_other_options_stay_in_the_unit():
     made = files(java_options=HARMLESS)
-    assert f"/repository {' '.join(HARMLESS)} -jar " in made["aether.service"]
+    assert f"/members {' '.join(HARMLESS)} -cp " in made["aether.service"]
     assert made["secrets.options"] == ""  # so no file is written
 
 
 def test_the_last_option_of_a_name_still_counts():
     options = ["-Da.token=1", "-Ddb=pg://db/a", "-Ddb=pg://shop:sesame@db/a"]
     assert files(java_options=options)["secrets.options"].split() == [f'"{o}"' for o in options]
-
-
-def test_an_adopted_node_can_read_its_options():
-    given = node(java_options=SECRET[:1], user="shop").service()
-    taken = node_files.taking_over(given, {"leaving": [], "process": ""})
-    assert [file["owner"] for file in taken["files"] if file["path"] == PATH] == ["shop"]
 
 
 def test_a_scratch_node_reads_its_copy():

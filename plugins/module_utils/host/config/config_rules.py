@@ -14,9 +14,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...api.minting import open_keys
+from ...cluster.members.launch_rules import SIZES
 from ..system.ports import GOSSIP_OFFSET
 
-SIZES = (3, 5, 7, 9)
 SHORTEST_SECRET = 16
 KEY_ROLES = ("VIEWER", "OPERATOR", "ADMIN")
 APP_ROLE = re.compile(r"[^:;,\"\s]+")

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from ...cluster.data.own_backup import enabled_backup
 from ...cluster.members.ids import name_in
@@ -107,7 +107,3 @@ def _of_names(settings: Settings, names: Sequence[str]) -> Iterator[str]:
 
 
 Node = Any  # shim
-
-
-class Membership(NamedTuple):
-    names: Sequence[str]

@@ -25,7 +25,6 @@ INVITATION = "invitation.json"
 # The launcher sets these for the command in the unit.
 NUMBER = "${LAUNCH_NUMBER}"
 PEERS = "${LAUNCH_PEERS}"
-VOTERS = "${LAUNCH_VOTERS}"
 
 PAUSE = 200.0  # seconds for which a hold lasts that is not for good
 FOR_GOOD = "for good"

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 # In the node's folder.
-DRAINS = "drains"
+DRAINS = "drains"  # only of an April build
 RESTART_SINCE = "restart-since"
 RUNNING = ".running"  # the unit writes it when the node starts
 USED_IDS = "used-ids"  # each id that may start only once, and has

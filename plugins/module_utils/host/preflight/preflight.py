@@ -38,8 +38,9 @@ from ...cluster.load.sizing import (
     profile_in_words,
     usual_profile,
 )
+from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.port_rules import lowest_port, unusable_port
-from ..config.config_rules import SIZES, list_findings
+from ..config.config_rules import list_findings
 from ..installed.identity import Identity, explain
 from ..jars.node_jar import is_april
 from ..system.ports import KEEPER, named_ports
@@ -67,10 +68,8 @@ OF_NEW_HOST = "Fix it, or put another host in its place in aether_nodes."
 
 def check_hosts(
     entries: Sequence[Entry],
-    _shim: bool = False,
     leaving: Sequence[str] = (),
     accept: Sequence[str] = (),
-    _shim2: int = 0,
     access: Iterable[Finding] = (),
 ) -> list[Finding]:
     """All findings, errors first.

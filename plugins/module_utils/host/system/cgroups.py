@@ -12,7 +12,7 @@ from pathlib import Path, PurePosixPath
 
 PROC = Path("/proc")
 MOUNT = Path("/sys/fs/cgroup")
-HARD_LIMITS = ("memory.max", "memory.limit_in_bytes")
+MEMORY_LIMITS = ("memory.max", "memory.limit_in_bytes", "memory.high")
 FILE_PAGES = ("active_file", "inactive_file")
 
 
@@ -51,7 +51,7 @@ def cpu_limit(pid: int, unit: str = "") -> CpuLimit | None:
 def memory_limits(pid: int) -> Iterator[MemoryLimit]:
     """List the limits above a process. As in MemAvailable, cached files count as available."""
     for group in _groups(pid, "memory"):
-        total = _smallest(group, (*HARD_LIMITS, "memory.high"))
+        total = _smallest(group, MEMORY_LIMITS)
         if total:
             used = _number(group / "memory.current") or _number(group / "memory.usage_in_bytes")
             statistics = _statistics(group / "memory.stat")
@@ -59,12 +59,6 @@ def memory_limits(pid: int) -> Iterator[MemoryLimit]:
                 statistics.get(f"total_{name}", statistics.get(name, 0)) for name in FILE_PAGES
             )
             yield MemoryLimit(total, max(total - (used or 0) + cached, 0))
-
-
-def hard_memory_limits(pid: int) -> list[int]:
-    """List the limits by which Java sizes its heap, in bytes. It ignores MemoryHigh."""
-    limits = (_smallest(group, HARD_LIMITS) for group in _groups(pid, "memory"))
-    return [limit for limit in limits if limit]
 
 
 def _smallest(group: Path, names: Iterable[str]) -> int:

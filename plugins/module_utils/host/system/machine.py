@@ -11,7 +11,6 @@ import os
 import re
 import shutil
 import time
-from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Callable
 
@@ -62,14 +61,6 @@ def memory_mb(what: str = "MemTotal", pid: int = 0) -> int:
     for limit in cgroups.memory_limits(pid):
         sizes.append(limit.total if what == "MemTotal" else limit.available)
     return min(sizes) // 2**20
-
-
-def java_memory_mb(pid: int, options: Sequence[str]) -> int:
-    """Read the memory of which a Java process with these options takes a share for its heap."""
-    switches = [option for option in options if option.endswith("UseContainerSupport")]
-    ignores_limits = switches[-1:] == ["-XX:-UseContainerSupport"]
-    limits = [] if ignores_limits else cgroups.hard_memory_limits(pid)
-    return min([_of_machine("MemTotal"), *limits]) // 2**20
 
 
 def _of_machine(what: str) -> int:

@@ -15,9 +15,6 @@ from dataclasses import dataclass
 
 from .machine import read_text
 
-SHELLS = ("sh", "ash", "bash", "dash", "ksh", "zsh")
-# What a node's arguments or its environment have, and those of other programs in Java do not.
-OF_A_NODE = re.compile(r"--peers=|CLUSTER_PEERS=|.*aether-node[^/=]*\.jar$")
 DELETED = " (deleted)"
 
 
@@ -39,11 +36,6 @@ class Process:
         return [] if fields[:1] == ["Z"] else fields
 
     @property
-    def identity(self) -> str:
-        """PID:START, which no later process has. Empty if the process has ended."""
-        return "".join("%d:%s" % (self.pid, start) for start in self.status[19:20])
-
-    @property
     def started(self) -> float:
         """When it began, in seconds since 1970."""
         since_boot = int(self.status[19]) / os.sysconf("SC_CLK_TCK")
@@ -52,10 +44,6 @@ class Process:
     @property
     def name(self) -> str:
         return self.read("comm").strip()
-
-    @property
-    def parent(self) -> Process:
-        return Process(int(self.status[1]))
 
     @property
     def command(self) -> list[str]:
@@ -68,25 +56,9 @@ class Process:
         return {name: value for name, equals, value in entries if equals}
 
     @property
-    def folder(self) -> str:
-        """Where its relative paths begin."""
-        return os.readlink("/proc/%d/cwd" % self.pid)
-
-    @property
-    def owner(self) -> tuple[int, int]:
-        """The numbers of its user and its group."""
-        return int(self.field("Uid")), int(self.field("Gid"))
-
-    @property
     def units(self) -> list[str]:
         """All services above it, also those of users. The innermost is last."""
         return re.findall(r"/([^/\n]+\.service)", self.read("cgroup"))
-
-    @property
-    def service(self) -> str:
-        """The service of systemd in whose control group it is. Empty without one."""
-        found = re.search(r"/system\.slice/(?:.*/)?([^/\n]+)\.service$", self.read("cgroup"), re.M)
-        return found[1] if found else ""
 
     def opened(self) -> Iterator[tuple[str, str]]:
         """(path in /proc, target) of what it has open. Nothing if it has ended."""
@@ -100,15 +72,6 @@ class Process:
         names = tuple("/" + os.path.basename(path) for path in paths if path)
         files = (file for file in self.opened() if file[1].removesuffix(DELETED).endswith(names))
         return next(files, ("", ""))
-
-    def written_files(self) -> Iterator[str]:
-        """The files that it has opened for writing."""
-        for at, target in self.opened():
-            number = os.path.basename(at)
-            flags = self.field("flags", "fdinfo/" + number)
-            writes = flags and int(flags, 8) & (os.O_WRONLY | os.O_RDWR)
-            if writes and int(number) > 2 and os.path.isfile(target):
-                yield target
 
 
 def management_port_in(command: Sequence[str]) -> int | None:
@@ -129,14 +92,3 @@ def config_in(command: Sequence[str]) -> str:
 
 def processes() -> list[Process]:
     return [Process(int(name)) for name in os.listdir("/proc") if name.isdigit()]
-
-
-def nodes() -> list[Process]:
-    """Those in containers are left out: their paths are not those of this host."""
-    found, own = [], os.readlink("/proc/self/ns/pid")
-    for process in processes():
-        with suppress(OSError):  # it has ended meanwhile
-            if process.name == "java" and os.readlink("/proc/%d/ns/pid" % process.pid) == own:
-                words = [*process.command, *process.read("environ").split("\0")]
-                found += [process] if any(map(OF_A_NODE.match, words)) else []
-    return found

@@ -26,33 +26,40 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.scratch imp
     last_words,
     with_copies,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.process import jar_in
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.scratch_node import (
     ScratchNode,
 )
+from support.files.node_files import SECRET
 
 ENTRIES = ("n1:10.0.0.1:8090", "n2:10.0.0.2:8090", "n3:10.0.0.3:8090")
-STEP = {"action": "form", "node": "n2", "entries": ENTRIES, "endpoints": (), "release": "abc"}
+STEP = {"action": "form", "node": "n2", "entries": ENTRIES, "release": "abc"}
 STARTED = {"running": True, "answered": True, "exit_code": None, "lines": []}
 
 
 def noted(**entries):
     return {
-        "host-" + node: Former(node, peers, node + "=http://h:1", "v1", "old", True, 1.0)
+        "host-" + node: Former(node, peers, node + "=http://h:1", "old", True, 1.0)
         for node, peers in entries.items()
     }
 
 
 def test_former_members_start_in_the_order_of_their_list_and_new_hosts_do_not():
     hosts = noted(n4=(), n3=ENTRIES, n2=ENTRIES, n1=ENTRIES)
-    steps = plan_rollback(hosts, set(hosts) - {"host-n2"})
-    assert [(s.host, s.earlier) for s in steps] == [("host-n1", ()), ("host-n3", ("n1",))]
-    assert {(s.peers, s.entries, s.release) for s in steps} == {(("n1", "n2", "n3"), ENTRIES, "")}
+    steps = plan_rollback(hosts, set(hosts))
+    assert [(s.host, s.start.earlier) for s in steps] == [
+        ("host-n1", ()),
+        ("host-n2", ("n1",)),
+        ("host-n3", ("n1", "n2")),
+    ]
+    assert {(s.peers, s.start.release) for s in steps} == {(("n1", "n2", "n3"), "")}
 
 
 @pytest.mark.parametrize(
     ("hosts", "reason"),
     [
         ({}, "No host tells"),
+        (noted(n1=ENTRIES, n3=ENTRIES), "needs 3 members, and only 2 can start"),
         (noted(n4=()), "No host tells"),
         (noted(n1=ENTRIES, n4=(), n5=()), "needs 2 of its 3 members, and n2, n3 cannot start"),
     ],
@@ -106,12 +113,13 @@ def test_only_the_snapshot_of_this_restart_is_put_back(files, tmp_path, text):
 
 def test_a_scratch_node_has_the_new_release_and_knows_no_member():
     option = '-Dwords=100% "of" $HOME\\'
-    (node,) = ScratchNode({"aether_java_options": [option]}, MemberStep.from_data(STEP)).options()[
-        "nodes"
-    ]
+    variables = {**SECRET, "aether_java_options": [option]}
+    (node,) = ScratchNode(variables, MemberStep.from_data(STEP)).options()["nodes"]
     command = node["command"]
-    assert option in command and "/opt/aether/releases/abc/aether-node.jar" in command
-    assert "--peers=n1:127.0.0.1:21000,n2:127.0.0.1:8090,n3:127.0.0.1:21002" in command
+    assert option in command and jar_in(command) == "/opt/aether/releases/abc/aether-node.jar"
+    assert (
+        command[-1] == "--peers=n2-1:127.0.0.1:8090,peer0-1:127.0.0.1:21000,peer1-1:127.0.0.1:21002"
+    )
     copies = {file["path"]: "/copy" for file in node["files"]}
     named = with_copies([*command, *node["properties"]], copies)
     assert [word for word in named if "/etc/aether" in word or "/run/" in word] == []
@@ -123,7 +131,7 @@ def test_a_scratch_node_has_the_new_release_and_knows_no_member():
         ({}, []),
         ({"answered": False}, ["no_answer"]),
         ({"running": False, "exit_code": 0}, ["exited"]),
-        ({"lines": ["Failed to load config: line 3"]}, ["config_dropped"]),
+        ({"probe_status": 200}, ["api_open"]),
     ],
 )
 def test_only_a_node_that_answers_with_its_configuration_has_started(outcome, codes):

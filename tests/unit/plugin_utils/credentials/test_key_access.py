@@ -11,7 +11,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.desc
     digest,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials import next_start
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials.proof import Proof
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_plan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.key_rotation import (
@@ -33,7 +32,7 @@ def inventory_with(**changes):
 
 
 def refusal_of_a_new_cluster(**changes):
-    return for_plan(inventory_with(**changes), check=True)[0]["lockout"]
+    return for_plan(inventory_with(cluster_secret=SECRET, **changes), check=True)[0]["lockout"]
 
 
 def test_the_first_admin_key_is_the_default():
@@ -61,11 +60,10 @@ def test_only_two_different_keys_get_a_warning(variables, of_environment, warns)
     assert bool(overridden_key(inventory_with(**variables), of_environment)) is warns
 
 
-def test_only_rc4_derives_a_key_from_the_secret():
+def test_a_node_derives_a_key_from_the_secret():
     inventory = inventory_with(cluster_secret=SECRET)
     assert "api_key" not in inventory.access()
-    assert lockout(inventory, inventory.here, "rc4") == ""
-    assert "lock out the playbooks" in lockout(inventory, inventory.here, "alpha")
+    assert lockout(inventory, inventory.here) == ""
 
 
 @pytest.mark.parametrize(
@@ -74,7 +72,6 @@ def test_only_rc4_derives_a_key_from_the_secret():
         ("the playbooks (aether_api_key) and the keepers", {"api_key": "key-that-is-unknown"}),
         ("the playbooks (aether_api_key).", {"api_key": READER["key"]}),
         ("the keepers (aether_keeper_api_key)", {"keeper_api_key": "key-that-is-unknown"}),
-        ("Set aether_api_key", {"api_keys": [], "extra_env": {"AETHER_API_KEYS": "key-that"}}),
     ],
 )
 def test_a_new_cluster_must_let_everybody_in(words, changes):
@@ -87,19 +84,18 @@ def test_a_new_cluster_must_let_everybody_in(words, changes):
     [
         ({}, {}, None),
         ({"api_keys": []}, {}, None),
-        ({"tls_key": "unused.key"}, {}, None),
-        ({"api_keys": [NEXT]}, {}, "key_lockout"),
-        ({"api_keys": [NEXT]}, {"active": False}, None),
+        ({"api_keys": [NEXT]}, {}, None),
+        ({"api_keys": [NEXT], "api_key": NEXT["key"]}, {}, "key_lockout"),
+        ({"api_keys": [NEXT], "api_key": NEXT["key"]}, {"active": False}, None),
         ({"api_keys": [NEXT], "api_key": ADMIN["key"]}, {}, "key_lockout"),
         ({"api_keys": [{**ADMIN, "key": "short"}]}, {}, "configuration"),
-        ({"api": "runbook"}, {}, "configuration"),
-        ({"tls": True, "tls_key": "ignored.key"}, {}, "configuration"),
-        ({"cluster_secret": SECRET}, {"secret_digest": digest("another")}, "other_secret"),
+        ({"cluster_secret": ""}, {}, "configuration"),
+        ({}, {"secret_digest": digest("another")}, "other_secret"),
     ],
 )
 def test_what_the_role_writes_under_a_running_node(changes, of_host, code):
-    inventory = inventory_with(**changes)
+    inventory = inventory_with(**{"cluster_secret": SECRET, **changes})
     running = {"key_digests": [digest(ADMIN["key"])]}
     seen = {"active": True, "peers": [], "secret_digest": "", "credentials": running, **of_host}
-    refusals = next_start.refusals(inventory, seen, Proof(inventory, {}, {}, None))
+    refusals = next_start.refusals(inventory, seen)
     assert next((refusal.code for refusal in refusals), None) == code

@@ -36,7 +36,7 @@ def test_a_host_that_is_lost_is_waited_for_once():
     nodes, disks = ["hangs", "down", "full", "well"], HostDisks(None, None)
     disks.folders = dict.fromkeys(nodes, NO_NODE)
     disks._connected = {n: SimpleNamespace(run=lambda *_given, n=n: answer(n)) for n in nodes}
-    first, second = (disks.ask(nodes, "read_drains", patience=0.3) for _time in range(2))
+    first, second = (disks.ask(nodes, "inspect_jars", patience=0.3) for _time in range(2))
     hangs.set()
     assert first == second and first.values == {"well": []}
     assert first.errors == {
@@ -72,4 +72,4 @@ def test_only_copies_on_the_host_take_more_visits(tmp_path, monkeypatch, mode, v
 
 def test_a_task_of_the_user_copies_no_jar_to_one_machine_for_all_hosts():
     disks = HostDisks(None, inventory_of({"ansible_connection": "local"}))
-    assert "Leave out -c local" in disks.ask(["n2"], "read_drains").errors["n2"]
+    assert "Leave out -c local" in disks.ask(["n2"], "inspect_jars").errors["n2"]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 
+from support.files.node_files import SECRET
 import pytest
 from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
@@ -34,25 +35,20 @@ def test_a_plan_gets_every_host_and_what_it_showed():
     assert (a["id"], a["host"], a["socket"], a["seen"]) == ("n1", "a", "10.0.0.1:8090", SHOWN)
     assert (b["id"], b["in_play"], b["seen"]) == ("n2", True, {})
     assert (c["id"], c["in_play"], c["seen"]) == ("c", False, {})
-    assert not any(h["retired"] or h["wanted_release"] for h in (a, b, c))
+    assert not any(h["wanted_release"] for h in (a, b, c))
 
 
 def test_a_plan_refuses_variables_that_nothing_has_checked():
-    hostvars = {"n1": {"aether_drain": "sometimes", "aether_java_version": "new"}}
+    hostvars = {"n1": {**SECRET, "aether_graceful": "sometimes", "aether_java_version": "new"}}
     (n1,) = for_plan(inventory(hostvars), check=True)
     assert n1["errors"] == [
-        "aether_drain of n1 is 'sometimes'. Use auto or never or when_possible or always.",
+        "aether_graceful of n1 is 'sometimes'. Use true or false.",
         "aether_java_version of n1 is 'new'. Use a whole number.",
     ]
-    (n1,) = for_plan(inventory({"n1": dict(hostvars["n1"], aether__inventory={})}), check=True)
+    (n1,) = for_plan(inventory({"n1": dict(SECRET, aether_java_version="new", aether__inventory={})}), check=True)
     assert n1["errors"] == []
 
 
-def test_nodes_that_stay_in_the_peer_lists_come_last():
-    hostvars = {"n1": {"aether__host": SHOWN}, "old": {"aether_node_id": "n9"}}
-    groups = {"aether_nodes": ["n1"], "aether_retired": ["old"]}
-    n1, old = for_plan(inventory(hostvars, **groups))
-    assert (n1["retired"], old["retired"], old["id"]) == (False, True, "n9")
 
 
 def test_the_wanted_release_is_the_beginning_of_the_jars_checksum(tmp_path):

@@ -36,8 +36,8 @@ OF_GET_URL = f"The checksum for /tmp/a did not match {'a' * 64}; it was {'b' * 6
 @pytest.fixture(params=[*UNREADABLE, *WRONG_CHECKSUMS])
 def unusable(request, tmp_path):
     """Variables that name a JAR which cannot be used."""
-    library = node_jar(tmp_path / "node-1.0.0-rc1.jar", pom="1.0.0-rc1", main="")
-    other = node_jar(tmp_path / "other.jar", pom="1.0.0-alpha")
+    library = node_jar(tmp_path / "node-1.0.0-rc4.jar", pom="1.0.0-rc4", main="")
+    other = node_jar(tmp_path / "other.jar", pom="1.0.0-rc4")
     content = (tmp_path / "other.jar").read_bytes()
     (tmp_path / "cut.jar").write_bytes(content[:-40])
     (tmp_path / "damaged.jar").write_bytes(content[:55] + bytes(8) + content[63:])
@@ -97,7 +97,6 @@ def test_a_wrong_checksum_is_an_error_also_where_members_run(unusable):
         ("start", {"has_states": True, "release": "0123456789ab"}, False),
         ("start", {"has_states": True, "release": ""}, True),
         ("start", {"release": "0123456789ab"}, True),
-        ("adopt", {}, False),
         ("apply", RUNNING, True),
         ("full_restart", RUNNING, True),
     ],
@@ -107,7 +106,7 @@ def test_only_the_build_of_a_member_replaces_the_jar(change, seen, needs):
 
 
 def test_the_library_for_maven_is_refused(tmp_path):
-    library = node_jar(tmp_path / "node-1.0.0-rc1.jar", pom="1.0.0-rc1", main="")
+    library = node_jar(tmp_path / "node-1.0.0-rc4.jar", pom="1.0.0-rc4", main="")
     with pytest.raises(AnsibleError, match="no Main-Class.*Use aether-node.jar"):
         jar_checksum(library)
     assert "Use aether-node.jar" in jar_refusal(library)
@@ -115,6 +114,6 @@ def test_the_library_for_maven_is_refused(tmp_path):
 
 
 def test_another_main_class_is_accepted(tmp_path):
-    jar = node_jar(tmp_path / "aether-node.jar", pom="1.0.0-rc1", main="Launcher")
+    jar = node_jar(tmp_path / "aether-node.jar", pom="1.0.0-rc4", main="Launcher")
     assert len(jar_checksum(jar)) == 64
     assert jar_refusal(jar) == ""

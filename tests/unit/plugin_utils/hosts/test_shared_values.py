@@ -60,7 +60,7 @@ def test_a_host_outside_of_the_limit_counts():
     assert result["failed"] and "aether_cluster_name differs between n1 and n2" in result["msg"]
 
 
-def test_two_builds_of_rc4_are_refused_but_not_two_copies_of_one(tmp_path):
+def test_two_builds_are_refused_but_not_two_copies_of_one(tmp_path):
     jar = node_jar(tmp_path / "one.jar", manifest="1.0.0-rc4")
     later = node_jar(tmp_path / "later.jar", manifest="1.0.0-rc5")
     copy = tmp_path / "copy.jar"

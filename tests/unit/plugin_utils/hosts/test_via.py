@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import NO_NODE
 from support.plays.actions import action
 
 HERE = {"my shop.toml", "jars", "state"}
@@ -27,18 +26,3 @@ HERE = {"my shop.toml", "jars", "state"}
 )
 def test_which_files_a_task_reads(name, arguments, lacks):
     assert HERE.issuperset(action(f"aether_{name}").files_to_read(arguments)) != lacks
-
-
-@pytest.mark.parametrize(
-    ("option", "folder"),
-    [(None, ".local/state/pragmatica.aether"), ("~/my notes", "my notes"), ("notes", "notes")],
-)
-def test_notes_of_drains_are_found_on_the_host(tmp_path, monkeypatch, option, folder):
-    monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.delenv("XDG_STATE_HOME", raising=False)
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / folder).mkdir(parents=True)
-    (tmp_path / folder / "drain-n3-0a1b2c3d.json.lock").touch()
-    assert not NO_NODE.has_intents(option)
-    (tmp_path / folder / "drain-n3-0a1b2c3d.json").touch()
-    assert NO_NODE.has_intents(option)

@@ -56,7 +56,7 @@ def test_other_jobs_keep_only_what_the_user_names(environment):
 
 @pytest.mark.parametrize(
     "name",
-    ["aether_release_file", "aether_capacity_file", "aether_report_dir", "aether_tls_own_ca"],
+    ["aether_release_file", "aether_capacity_file", "aether_report_dir"],
 )
 def test_a_play_says_at_its_start_what_will_be_lost(monkeypatch, tmp_path, name):
     def warnings(**more):

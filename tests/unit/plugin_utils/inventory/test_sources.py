@@ -21,18 +21,21 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluste
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.paths import INPUTS
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from support.files.node_jars import node_jar
+from support.hosts.closed_ports import closed_port
 from support.plays.own_plays import NOWHERE, ROOT, Play
 
 OURS = "pragmatica.aether."
+UNREACHABLE = {**NOWHERE, "ansible_port": closed_port()}
 OMIT = "{{ not_set | default(omit) }}"
 # Where not every value of the type will do.
 VALUES = {
     "aether_address": "127.0.0.{{ inventory_hostname[1] }}",
-    "aether_api": "v1",
+    "aether_api": "rc4",
     "aether_api_key": "k" * 32,
     "aether_api_keys": [{"name": "ops", "key": "k" * 32, "role": "ADMIN"}],
-    "aether_app_access": "public",
+    "aether_app_access": "api_key",
     "aether_check_path": "/orders",
+    "aether_cluster_name": "my-shop",
     "aether_cluster_port": 9000,
     "aether_config": {"shop": {"host": "{{ inventory_hostname }}"}},
     "aether_group": "shop",
@@ -42,7 +45,8 @@ VALUES = {
     "aether_jar_sha256": "a" * 64,
     "aether_java_options": ["-Dshop=1"],
     "aether_management_from": ["192.0.2.0/24"],
-    "aether_management_port": 1,
+    "aether_keeper_port": closed_port(),
+    "aether_management_port": closed_port(),
     "aether_node_id": "id-{{ inventory_hostname }}",
     "aether_pause": "5",
     "aether_rehearsal_java_options": ["-Dshop=2"],
@@ -61,10 +65,6 @@ NOT_PLANNED = [
     "profile",
     "release",
     "remove",
-    "tls_ca",
-    "tls_cert",
-    "tls_key",
-    "tls_own_ca",
     "use_proxy",
     "via",
 ]
@@ -86,7 +86,7 @@ class Project:
     def __init__(self, folder):
         self.folder = folder
         self.jar = self.write("book/files/node.jar", "")
-        node_jar(self.jar, "1.0.0-alpha")
+        node_jar(self.jar, "1.0.0-rc4")
 
     def write(self, name, content):
         path = self.folder / name
@@ -96,7 +96,7 @@ class Project:
         return path
 
     def run(self, plays, *arguments, inventory=None, group="aether_nodes"):
-        hosts = {f"n{n}": {**NOWHERE, "own_heap": f"{n}g"} for n in (1, 2, 3)}
+        hosts = {f"n{n}": {**UNREACHABLE, "own_heap": f"{n}g"} for n in (1, 2, 3)}
         self.write("hosts.json", {group: {"hosts": hosts, "vars": inventory or {}}})
         self.write("book/site.yml", plays)
         environment = {
@@ -327,7 +327,6 @@ def test_a_parameter_that_another_role_needs(project, way, install, roll, senten
 
 
 @pytest.mark.processes
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("way", "role", "given", "sentence"),
     [
@@ -360,7 +359,6 @@ def test_a_role_refuses_before_it_connects(project, way, role, given, sentence):
 
 
 @pytest.mark.processes
-@pytest.mark.slow
 def test_a_parameter_behind_an_include(project):
     tasks = calling("include_role", aether_lock={"aether_user": "shop"}, aether_roll={})["tasks"]
     project.write("book/own.yml", tasks)

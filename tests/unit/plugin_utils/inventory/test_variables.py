@@ -34,9 +34,9 @@ from support.plays.hostvars import HostVars
 
 
 def test_a_value_that_is_no_choice_is_refused():
-    assert typed("aether_drain_allow", "majority, deployment") == ["majority", "deployment"]
-    with pytest.raises(ValueError, match="Use auto or never or when_possible or always"):
-        typed("aether_drain", "sometimes")
+    assert typed("aether_state_allow", "counts, orphan") == ["counts", "orphan"]
+    with pytest.raises(ValueError, match="Use always or if_required or never"):
+        typed("aether_reboot", "sometimes")
 
 
 @pytest.mark.lengthy
@@ -90,16 +90,16 @@ def test_a_value_gets_the_type_of_its_variable(name, given, value):
 def test_an_empty_answer_is_none():
     """It stands for the default where the inventory has a value, as in aether_window=''."""
     given = {"aether_ready_timeout": "", "aether_old_host": None, "aether_window": "", "own": ""}
-    given.update(aether_remove=["n4", "n5"], aether_sync_attempts="", aether_heap="1g")
-    given.update(aether_drain_allow="majority, deployment", aether_jars="{{ jars }}")
-    hosts = {"n1": {"aether_window": "22:00-04:00", "aether_sync_attempts": 2}}
+    given.update(aether_remove=["n4", "n5"], aether_balancer_checks="", aether_heap="1g")
+    given.update(aether_state_allow="counts, orphan", aether_jars="{{ jars }}")
+    hosts = {"n1": {"aether_window": "22:00-04:00", "aether_balancer_checks": 2}}
     correct_answers(given, options(), HostVars(hosts))
     assert given == {
-        "aether_drain_allow": ["majority", "deployment"],
+        "aether_state_allow": ["counts", "orphan"],
         "aether_heap": "1g",
         "aether_jars": "{{ jars }}",
         "aether_remove": "n4,n5",
-        "aether_sync_attempts": 8,
+        "aether_balancer_checks": 5,
         "aether_window": "",
         "own": "",
     }

@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts impo
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import refusing
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
-from support.files.node_files import ENTRIES, STEP, files
+from support.files.node_files import SECRET, STEP, files
 from support.plays.actions import action
 from support.plays.host_variables import inventory, task_vars
 
@@ -41,23 +41,16 @@ SHOP = {"async_url": "postgresql://db.example:5432/shop", "username": "shop", "p
 def test_a_node_exits_when_out_of_heap_unless_the_user_has_chosen(variables, flags):
     unit = files(**variables)["aether.service"]
     assert re.findall(r"-XX:(.)ExitOnOutOfMemoryError", unit) == flags
-    assert "\nRestart=on-failure\n" in unit
+    assert "\nRestart=always\n" in unit
 
 
 def test_a_node_starts_with_the_variables_of_its_host():
     options, environment = ["-Dmotto=100 % of $HOME"], {"MOTTO": 'a "b" \\ c', "CORE_MAX": 0}
     made = files(java_options=options, extra_env=environment, user_group="svc")
-    arguments = (
-        "java -Xmx512m -XX:+UseZGC -XX:+ExitOnOutOfMemoryError"
-        " -Dmaven.repo.local=/var/lib/aether/repository"
-        ' "-Dmotto=100 %% of $$HOME" -jar /opt/aether/current/aether-node.jar'
-        " --config=/etc/aether/aether.toml --node-id=n1"
-        " --port=8090 --management-port=8080 --peers=" + ",".join(ENTRIES)
-    )
-    assert "\nExecStart=%s\n" % arguments in made["aether.service"]
+    assert ' "-Dmotto=100 %% of $$HOME" -cp ' in made["aether.service"]
     assert "\nGroup=svc\n" in made["aether.service"]
-    assert " n1=http://10.0.0.1:8080\n" in made["aether.service"]  # where the other hosts do
-    assert made["aether.env"] == 'MOTTO="a \\"b\\" \\\\ c"\n'
+    assert " --advertise-host=10.0.0.1 " in made["aether.service"]
+    assert made["aether.env"] == 'AETHER_CLUSTER_NAME="aether-nodes"\nMOTTO="a \\"b\\" \\\\ c"\n'
 
 
 def test_a_host_may_differ_from_its_cluster():
@@ -67,12 +60,14 @@ def test_a_host_may_differ_from_its_cluster():
     assert read["app"] == {"greet": {"text": "Hi"}} and "core_max" not in read["cluster"]
     assert read["cluster"]["ports"] == {"management": 8080, "cluster": 8090}
     assert read["slice"] == {"repositories": ["local", "builtin"]}
-    assert made["aether.env"] == 'AETHER_DATABASE_PASSWORD="p\'w"\n'
+    assert made["aether.env"].endswith('\nAETHER_DATABASE_PASSWORD="p\'w"\n')
 
 
 def test_a_node_that_leaves_keeps_its_files_unless_they_are_purged():
     for purge in (False, True):
-        service = NodeFiles({"aether_purge": purge}, MemberStep("n1", "stop")).service()
+        service = NodeFiles(
+            {"aether_purge": purge}, MemberStep.from_data({**STEP, "action": "stop"})
+        ).service()
         assert service["purge"] is purge and "files" not in service
         assert service["remove_secrets"]
 
@@ -86,6 +81,7 @@ def templated(value):
 def test_a_step_gets_its_files_from_the_inventory():
     """With the variables of the play and the role, as every task has them."""
     known = {**task_vars({"n1": {}}), "inventory_hostname": "n1", "aether_heap": "{{ half }}"}
+    known.update(SECRET)
     here = Inventory(known, templated)
     prepared = refusing(action("aether_node").prepared)
     given = prepared({"name": "n1", "step": STEP}, here)
@@ -100,10 +96,9 @@ def test_a_step_gets_its_files_from_the_inventory():
 @pytest.mark.parametrize(
     "variables, part",
     [
-        ({"cluster_port": 18080, "management_port": 18082}, "They must be 3 or more apart"),
+        ({"cluster_port": 18080, "management_port": 18082}, "They must be 9 or more apart"),
         ({"heap": "lots"}, "Write it like 512m or 4g"),
-        ({"config": {"cluster": {"core_max": 5}}}, "is not the number of members (3)"),
-        ({"extra_env": {"CORE_MAX": "1"}}, "is not the number of members (3)"),
+        ({"cluster_secret": ""}, "aether_cluster_secret is not set"),
         ({"config": {"database": {**SHOP, "password": "caf\u00e9"}}}, "is not ASCII"),
         (
             {
@@ -119,7 +114,7 @@ def test_a_step_gets_its_files_from_the_inventory():
 )
 def test_the_plan_and_the_preflight_find_the_same(variables, part):
     given = {"aether_" + name: value for name, value in variables.items()}
-    known = inventory({"n1": given, "n2": {}, "n3": {}})
+    known = inventory({"n1": {**SECRET, **given}, "n2": {}, "n3": {}})
     (planned, *_others), (looked_at, *_others) = for_plan(known, check=True), for_preflight(known)
     assert part in " ".join(planned["errors"])
     assert looked_at["errors"] == planned["errors"]
@@ -127,6 +122,7 @@ def test_the_plan_and_the_preflight_find_the_same(variables, part):
 
 def test_the_preflight_names_an_address_that_leads_each_host_to_itself():
     hosts = {"n1": {"aether_address": "localhost"}, "n2": {"ansible_host": "10.0.0.12"}}
+    hosts = {host: {**SECRET, **own} for host, own in hosts.items()}
     n1, n2 = for_preflight(inventory(hosts))
     (sentence,) = n1["errors"]
     assert sentence.startswith("In the inventory, the address of n1 is localhost, where no other")
@@ -136,20 +132,3 @@ def test_the_preflight_names_an_address_that_leads_each_host_to_itself():
 def test_the_preflight_names_an_id_that_no_node_can_have():
     (n1,) = for_preflight(inventory({"n1": {"aether_node_id": "n 1"}}))
     assert any("aether_node_id of n1 is 'n 1'. Use letters" in text for text in n1["errors"])
-
-
-@pytest.mark.parametrize("value", [0, 3, "3"])
-def test_core_max_may_be_the_number_of_members(value):
-    """With another one, both sides of a cut network could change the cluster."""
-    given = {"aether_config": {"cluster": {"core_max": value}}}
-    given["aether_extra_env"] = {"CORE_MAX": value}
-    known = inventory({"n1": given, "n2": {}, "n3": {}})
-    assert for_plan(known, check=True)[0]["errors"] == for_preflight(known)[0]["errors"] == []
-    node = NodeFiles(given, MemberStep(**STEP))
-    assert "core_max" not in node.configuration.toml and "CORE_MAX" not in node.environment
-
-
-def test_the_file_of_a_large_cluster_says_seven_nodes():
-    """The product takes no other number there, and counts a range of ports from it."""
-    hosts = {"n%d" % n: {"aether_management_port": 8097} for n in range(1, 16)}
-    assert [host["errors"] for host in for_plan(inventory(hosts), check=True)] == [[]] * 15

@@ -4,16 +4,16 @@
 
 """The templates give the stored units. Any other text would restart the nodes of all users."""
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
     NodeFiles,
 )
 
-STORED = {"v1": "units-0.9.0", "rc4": "units-with-launcher"}
 INVENTORIES = {
     "default": {},
     "unusual": {
@@ -24,28 +24,24 @@ INVENTORIES = {
             "-Da={{ 7 * 7 }}{% raw %}",
             "-Db=\"50%\"  '$HOME' <&> \\",
         ],
-        "aether_restart_sec": 5,
         "aether_stop_timeout": "90",
         "aether_tls": True,
     },
 }
 
 
-def node_unit(api, variables):
-    entries = tuple(f"n{number}:h{number}:8090" for number in (1, 2, 3))
-    endpoints = tuple(f"n{number}=http://h{number}:8080" for number in (1, 2, 3))
-    step = replace(NO_STEP, api=api, entries=entries, endpoints=endpoints)
-    return NodeFiles(variables, step).unit()
+def node_unit(variables):
+    step = {"node": "n1", "action": "", "entries": [f"n{n}:h{n}:8090" for n in (1, 2, 3)]}
+    return NodeFiles(variables, MemberStep.from_data(step)).unit()
 
 
 @pytest.mark.parametrize("inventory", INVENTORIES)
-@pytest.mark.parametrize("api", ["v1", "rc4"])
-def test_a_node_has_the_stored_unit(api, inventory):
-    stored = Path(__file__).with_name(STORED[api]) / f"{api}-{inventory}.service"
-    assert node_unit(api, INVENTORIES[inventory]).encode() == stored.read_bytes()
+def test_a_node_has_the_stored_unit(inventory):
+    stored = Path(__file__).with_name("units") / f"{inventory}.service"
+    assert node_unit(INVENTORIES[inventory]).encode() == stored.read_bytes()
 
 
 @pytest.mark.parametrize("path", ["/run/%n", "/run/a b", "/run/a\nUser=root", "/run/{{ 1 }}"])
 def test_a_value_that_systemd_would_change_is_refused(path):
-    with pytest.raises(ValueError, match="aether_lock_path is .* Use letters"):
-        node_unit("v1", {"aether_lock_path": path})
+    with pytest.raises(ValueError, match="aether_data_dir is .* Use letters"):
+        node_unit({"aether_data_dir": path})

@@ -5,7 +5,6 @@
 """Each variable of a node, and each file that one names, is drift when it changes."""
 
 import shlex
-from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -15,10 +14,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
     read_hosts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
-    peers_of,
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
+    MemberStep,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
     with_lines,
 )
@@ -37,10 +36,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
     value_of,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
     NodeFiles,
 )
-from pki import Issued, private_file
 from support.files.node_jars import node_jar
 
 UNIT = "/etc/systemd/system/aether.service"
@@ -64,19 +61,12 @@ OTHER = {
     "aether_repositories": ["builtin"],
     "aether_tls": False,
 }
-FILES = ["aether_jar", "aether_tls_ca", "aether_tls_cert", "aether_tls_key", "aether_tls_own_ca"]
 EXCEPTIONS = {
-    "says how a step is done": """after_member balancer_checks balancer_delay before_member drain
-        drain_allow drain_timeout graceful make_room purge ready_timeout sync_attempts""",
+    "says how a step is done": """after_member balancer_checks balancer_delay before_member
+        drain_timeout graceful purge ready_timeout""",
     "says how Java or a JAR gets to the host; which one runs is compared": """download_dir jar_url
         java_install java_package java_version keep_releases package_timeout""",
     "is compared with the packet filter, which needs no restart": "firewall management_from",
-    "says how and when a certificate is issued": """tls_ca_days tls_ca_name
-        tls_ca_passphrase tls_cryptography_package tls_days tls_renew_days""",
-}
-UNUSED = {
-    "v1": {"aether_cluster_name"},
-    "rc4": {"aether_restart_sec", "aether_sync_interval_ms"},
 }
 
 
@@ -85,7 +75,7 @@ def variables_of_a_node():
     for role in ("aether_install", "aether_tls", "aether_roll"):
         specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text())
         names.update(specs["argument_specs"]["main"]["options"])
-    return sorted(names - set(FILES))
+    return sorted(names - {"aether_jar"})
 
 
 def other_value(name):
@@ -105,19 +95,14 @@ def other_value(name):
 class Member:
     """The first of three, as a step has left it. Its disk is a dictionary."""
 
-    def __init__(self, patches, variables, api="v1"):
+    def __init__(self, patches, variables):
         self.variables = variables
-        self.api = api
         self.release = "0123456789ab"
         self.environment = {}
         members = members_of(self.inventory({}).nodes)
-        self.step = replace(
-            NO_STEP,
-            api=api,
-            entries=[member["socket" if api == "runbook" else "peer"] for member in members],
-            endpoints=[member["endpoint"] for member in members],
-            repositories=["local"],
-        )
+        self.peers = [member["peer"] for member in members]
+        step = {"node": "n1", "action": "", "entries": self.peers, "repositories": ["local"]}
+        self.step = MemberStep.from_data(step)
         self.texts = {}
         self.permissions = {}
         for file in self.files({}):
@@ -138,9 +123,8 @@ class Member:
         self.texts[file["path"]] = with_lines("", text) if file.get("shared") else text
         self.permissions[file["path"]] = "{owner}:{group} {mode}".format(**file)
 
-    def inventory(self, changes, of_others=None):
-        others = {**self.variables, **(of_others or {})}
-        hosts = {"n1": {**self.variables, **changes}, "n2": others, "n3": others}
+    def inventory(self, changes):
+        hosts = {"n1": {**self.variables, **changes}, "n2": self.variables, "n3": self.variables}
         return Inventory({"hostvars": hosts, "groups": {"aether_nodes": list(hosts)}})
 
     def files(self, changes):
@@ -155,17 +139,17 @@ class Member:
             "active": True,
             "enabled": True,
             "node_id": "n1",
-            "peers": list(self.step.entries) if self.api == "rc4" else peers_of(self.command),
-            "has_launcher": self.api == "rc4",
+            "peers": self.peers,
+            "has_launcher": True,
             "release": self.release,
             "default_group": "aether",
             "repositories": ["local"],
-            "jar_releases": {"current": {"generation": "rc4" if self.api == "rc4" else ""}},
+            "jar_releases": {"current": {"generation": "rc4"}},
         }
 
-    def drift(self, of_others=None, **changes):
+    def drift(self, **changes):
         seen = self.inspect(self.inventory(changes).nodes[0])
-        changed = self.inventory({**changes, "aether__host": seen}, of_others)
+        changed = self.inventory({**changes, "aether__host": seen})
         hosts = read_hosts(facts.for_status(changed))
         assert hosts[0].is_compared, hosts[0].not_seen
         findings = list(comparison.differences(hosts[0], hosts, 0))
@@ -181,42 +165,14 @@ def member(monkeypatch):
 
 
 @pytest.mark.lengthy
-@pytest.mark.parametrize("api", ["v1", "rc4"])
-def test_each_variable_is_drift_or_an_exception(monkeypatch, api):
-    member = Member(monkeypatch, BEFORE, api)
+def test_each_variable_is_drift_or_an_exception(member):
     assert member.drift() == ""
     changes = {name: {name: other_value(name)} for name in variables_of_a_node()}
     unnoticed = {name for name, change in changes.items() if not member.drift(**change)}
     exceptions = {f"aether_{name}" for names in EXCEPTIONS.values() for name in names.split()}
-    assert unnoticed == exceptions | UNUSED[api]
+    assert unnoticed == exceptions
     for name in unnoticed:
         assert member.files(changes[name]) == member.files({}), name
-
-
-@pytest.mark.parametrize(
-    ("api", "given", "written"),
-    [
-        ("v1", {}, ['forward_timeout = "20s"']),
-        ("v1", {"forward_timeout": "3s"}, ['forward_timeout = "3s"']),
-        ("v1", {"forward_timeout_ms": 3000}, ["forward_timeout_ms = 3000"]),
-        ("rc4", {}, []),
-    ],
-)
-def test_the_forward_timeout_is_20_s_unless_it_is_given(monkeypatch, api, given, written):
-    member = Member(monkeypatch, {**BEFORE, "aether_config": {"app-http": given}}, api)
-    lines = member.texts["/etc/aether/aether.toml"].splitlines()
-    assert [line for line in lines if "forward_timeout" in line] == written
-    assert member.drift() == ""
-
-
-def test_a_node_of_0_14_gets_the_forward_timeout_only_with_its_next_restart(member):
-    toml = "/etc/aether/aether.toml"
-    restarted = member.texts[toml]
-    member.texts[toml] = restarted.replace('forward_timeout = "20s"\n', "")
-    assert member.drift() == ""
-    assert member.drift(aether_config={"app-http": {"forward_timeout": "20s"}})
-    member.texts[toml] = restarted.replace('"20s"', '"5s"')
-    assert "changes app-http.forward_timeout" in member.drift()
 
 
 def test_a_new_jar_under_the_same_name_is_drift(member, tmp_path):
@@ -238,39 +194,6 @@ def test_options_count_with_their_order_and_hidden_values(member, words):
     assert member.drift(aether_java_options=words.split())
 
 
-def test_each_certificate_file_is_drift(monkeypatch, tmp_path):
-    authority = Issued("authority")
-    node = Issued("n1", authority)
-    files = {"ca": authority.pem, "cert": node.pem, "key": node.key_file()}
-    paths = {f"aether_tls_{name}": private_file(tmp_path / name, files[name]) for name in files}
-    member = Member(monkeypatch, {"aether_tls": True, **paths}, "runbook")
-    assert member.drift() == ""
-    (tmp_path / "cert").write_bytes(Issued("n1", authority, key=node.key).pem)
-    assert member.drift() == "/etc/aether/node.pem is not as the inventory says."
-    (tmp_path / "ca").write_bytes(authority.pem + Issued("next").pem)
-    assert "ca.pem" in member.drift()
-    renewed = Issued("n1", authority)
-    (tmp_path / "cert").write_bytes(renewed.pem)
-    (tmp_path / "key").write_bytes(renewed.key_file())
-    assert "node.key" in member.drift()
-
-
-def test_a_new_private_authority_is_drift(monkeypatch, tmp_path):
-    authority = Issued("authority")
-    (tmp_path / "ca.pem").write_bytes(authority.pem)
-    private_file(tmp_path / "ca.key", authority.key_file())
-    variables = {"aether_tls": True, "aether_tls_own_ca": str(tmp_path)}
-    member = Member(monkeypatch, variables, "runbook")
-    assert member.drift() == ""
-    (tmp_path / "ca.pem").write_bytes(Issued("next").pem)
-    assert member.drift() == "/etc/aether/ca.pem is not as the inventory says."
-
-
-def test_the_port_that_a_booting_node_asks_on_other_members_counts(monkeypatch):
-    member = Member(monkeypatch, {**BEFORE, "aether_tls": False})  # with TLS it asks nobody
-    assert "ExecStartPre" in member.drift(of_others={"aether_management_port": 9080})
-
-
 @pytest.mark.parametrize(
     ("line", "edited", "named"),
     [
@@ -284,23 +207,22 @@ def test_an_edited_unit_is_drift_also_after_a_reboot(member, line, edited, named
     assert member.drift() == f"the unit differs from the inventory in {named}."
 
 
-def test_comments_and_programs_of_another_collection_version_are_no_drift(member):
+def test_comments_of_another_collection_version_are_no_drift(member):
     member.texts[UNIT] += "# A comment\n"
-    member.texts["/opt/aether/booting.py"] += "pass\n"
     assert member.drift() == ""
 
 
 def test_permissions_and_missing_files_are_drift(member):
-    member.permissions["/etc/aether/secrets.env"] = "root:root 0644"
-    del member.permissions["/opt/aether/booting.py"]
+    member.permissions["/etc/aether/aether.env"] = "root:root 0644"
+    del member.permissions["/etc/aether/api-keys"]
     assert member.drift() == (
-        "/opt/aether/booting.py is missing. /etc/aether/secrets.env has the permissions"
+        "/etc/aether/api-keys is missing. /etc/aether/aether.env has the permissions"
         " root:root 0644, instead of root:root 0600."
     )
 
 
 def test_keys_that_only_the_process_still_has_are_drift(monkeypatch):
-    member = Member(monkeypatch, {})
+    member = Member(monkeypatch, BEFORE)
     member.environment["AETHER_API_KEYS"] = "removed"
     assert "secrets.env" in member.drift()
 
@@ -320,7 +242,7 @@ def test_keys_that_only_the_process_still_has_are_drift(monkeypatch):
         ("java_options", ["-Dkeys=hush"], ["-Dkeys=6", "-Xss1m"], "ExecStart (-Dkeys)"),
         ("java_options", ["-Dmode=live"], [], "runs with -Dmode=live"),
         ("heap", "1g", "2g", "the inventory has -Xmx2g"),
-        ("api_keys", [{**KEY, "key": "hush" * 8}], [KEY], "changes AETHER_API_KEYS"),
+        ("api_keys", [{**KEY, "key": "hush" * 8}], [KEY], "/etc/aether/api-keys"),
     ],
 )
 def test_each_setting_of_a_restart_is_named(monkeypatch, name, before, after, named):

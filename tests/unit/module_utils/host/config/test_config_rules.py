@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where the product would react silently, a configuration is refused (docs/product.md 1)."""
+"""Where the product would react silently, a configuration is refused."""
 
 from __future__ import annotations
 
@@ -11,12 +11,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.conf
     list_findings,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_preflight
+from support.files.node_files import SECRET
 from support.plays.host_variables import inventory
 
 
 def errors(**variables):
     """Return what the playbooks find wrong with three hosts that have these variables."""
-    own = {f"aether_{name}": value for name, value in variables.items()}
+    own = {**SECRET, **{f"aether_{name}": value for name, value in variables.items()}}
     first, *_others = for_preflight(inventory({"n1": own, "n2": own, "n3": own}))
     return " ".join(first["errors"])
 
@@ -28,7 +29,8 @@ def test_a_good_configuration_has_no_errors():
 @pytest.mark.parametrize(
     ("variables", "part"),
     [
-        ({"management_port": 8090}, "must be 3 or more apart"),
+        ({"management_port": 8090}, "must be 9 or more apart"),
+        ({"management_port": 8082}, "must be 9 or more apart"),  # also with three members
         ({"app_http_port": 8080}, "are both 8080"),
         ({"cluster_port": 65500}, "Gossip uses port 65600"),
         ({"config": {"slice": {"repositories": "nexus"}}}, "slice.repositories"),

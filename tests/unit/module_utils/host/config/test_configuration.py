@@ -14,6 +14,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.conf
     databases,
     values,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import (
+    node_configuration,
+)
 
 TREE = {
     "cluster": {"nodes": 3, "tls": False, "ports": {"management": 8080}},
@@ -76,7 +79,6 @@ def test_a_secret_with_line_breaks_is_in_the_private_file():
         ({"cluster": {"ports": {"management": 1}}}, "Use aether_management_port"),
         ({"app-http": {"security_mode": "none"}}, "Use aether_app_access"),
         ({"app-http": {"api-keys": {"k": {"name": "x"}}}}, "Use aether_api_keys"),
-        ({"backup": {"enabled": True}}, "state keepers"),
         ({"app-http": {"max_request_size": "sixty"}}, "a size such as 10MB"),
         ({"app-http": {"forward_timeout": "soon"}}, "a time such as 5s"),
         ({"cluster": {"ports": {"management_protocol": "h3"}}}, "Use h1 or both"),
@@ -89,22 +91,8 @@ def test_a_secret_with_line_breaks_is_in_the_private_file():
         ({"app": []}, "Use a section with keys"),
         ({"app": {"x": "a\x07"}}, "without control characters"),
         ({"database": dict(SHOP, async_url="postgresql://u:pw@db/shop")}, "every API key"),
-        ({"database": {"type": "POSTGRESQL", "host": "db"}}, "lacks async_url"),
-        (
-            {"database": dict(SHOP, jdbc_url="jdbc:postgresql://db/shop")},
-            "no driver for other URLs",
-        ),
-        (
-            {"storage": {"blocks": {"path": "/srv"}}},
-            "it ends the node at its start",
-        ),
         ({"app": {"x": 2**63}}, "a number below 2^63"),
         ({"app": {"x": [1, -(2**63) - 1]}}, "a number below 2^63"),
-        ({"database": {"username": "shop"}}, "lacks async_url"),
-        ({"database": {"my_shop": SHOP}}, "lower-case letters"),
-        ({"database": dict(SHOP, pool_config={"max_connections": "many"})}, "whole number"),
-        ({"database": dict(SHOP, pool_config=20)}, "Use pool_config: {max_connections: 20}"),
-        ({"scheduling": {"night": {"cron": "* * *"}}}, "lacks interval, execution_mode"),
     ],
 )
 def test_it_is_refused(wanted, part):
@@ -133,15 +121,14 @@ def test_a_section_without_effect_is_named():
 
 
 def test_who_may_use_the_port_of_the_application():
-    def mode(wanted, **given):
-        made = configure(OWN, wanted, **given)
+    def mode(wanted, access="api_key", keys=False):
+        made = node_configuration(OWN, wanted, access, keys)
         assert not made.errors
         return tomllib.loads(made.toml)["app-http"].get("security_mode")
 
     tokens = {"app-http": {"jwks_url": "https://login.example/jwks"}}
-    assert mode({}, keys=True) is None
-    assert mode({}, access="public", keys=True) == "jwt"
-    assert mode({}, access="public") is None
+    assert mode({}, keys=True) == "api-key"
+    assert mode({}, access="public") == "none"
     assert mode(tokens, access="jwt", keys=True) == "jwt"
     assert "jwks_url need each other" in errors({}, access="jwt")
     assert "the management port refuses everybody" in errors(tokens, access="jwt")
@@ -156,25 +143,25 @@ def test_databases():
     assert 'p"w' not in repr(found)
 
 
-def test_keys_beside_the_url_and_variables_win():
-    wanted = {"database": dict(SHOP, host="localhost", port="5433")}
-    (found,) = databases(wanted, {"AETHER_DATABASE_DATABASE": "forge"})
-    assert (*found.server, found.name) == ("localhost", 5433, "forge")
-    (remark,) = configure({}, wanted).remarks
-    assert "shop at localhost:5433" in remark and remark.endswith("async_url: host, port.")
-
-
-def test_on_rc4_the_url_wins_and_a_section_may_override_single_keys():
-    (found,) = databases({"database": dict(SHOP, host="localhost", database="x")}, {}, is_rc4=True)
+def test_the_url_wins_and_a_section_may_override_single_keys():
+    (found,) = databases({"database": dict(SHOP, host="localhost", port=1, database="x")}, {})
     assert (*found.server, found.name) == ("db.example", 5432, "shop")
     wanted = {"database": {"password": "${env:DB}"}, "scheduling": {"sweep": {"interval": "5s"}}}
-    assert errors(wanted) and not errors(wanted, is_rc4=True)
-    assert "password in its URL" in errors({"database": {"jdbc_url": "x://u:p@h"}}, is_rc4=True)
+    assert not errors(wanted)
+    assert "password in its URL" in errors({"database": {"jdbc_url": "x://u:p@h"}})
+    assert "is wrong" in errors({"database": dict(SHOP, async_url="postgresql://[db/shop")})
 
 
-def test_an_ipv6_address_needs_the_key_host():
-    section = dict(SHOP, async_url="postgresql://[::1]:5432/shop")
-    assert "misreads the IPv6 address" in errors({"database": section})
-    assert errors({"database": dict(section, host="::1")}) == ""
-    for url in ("postgresql://::1/shop", "postgresql://[db/shop", "postgresql://db:65999/shop"):
-        assert "async_url is wrong" in errors({"database": dict(SHOP, async_url=url)})
+@pytest.mark.parametrize(
+    "differs",
+    [
+        {"async_url": "postgresql://::1/shop"},
+        {"async_url": "postgresql://db:65999/shop"},
+        {"jdbc_url": "jdbc:postgresql://db/shop"},
+        {"password": "${env:DB}"},
+        {"pool_config": {"max_connections": "many"}},
+        {"username": ""},
+    ],
+)
+def test_a_database_of_an_unknown_form_is_not_checked(differs):
+    assert databases({"database": {**SHOP, **differs}}, {}) == []

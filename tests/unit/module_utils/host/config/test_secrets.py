@@ -11,17 +11,14 @@ from types import SimpleNamespace
 import pytest
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.config_rules import SHORTEST_SECRET
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.config_rules import SHORTEST_SECRET, secret_findings
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting import open_keys
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_preflight
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import node_secrets
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import key_list
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import HIDDEN, scrubbed
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import OperationAction
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import use_pipelining
-from support.clusters.fakes import parameters
-from pki import Issued
 from hypothesis import given
 from hypothesis import strategies as st
 from support.plays.host_variables import inventory
@@ -30,44 +27,33 @@ SECRET, KEY = "a secret of the cluster", "0123456789abcdef"
 ADMIN = {"key": KEY, "name": "ops", "role": "ADMIN"}
 
 
-def found(own_ca="", files=(), **given):
-    nothing = dict.fromkeys(["tls_key", "client_key", "cluster_secret"], "")
-    node = Session.with_api(given.get("api", "v1")).node
-    return list(node.secret_findings({**nothing, "tls": False, "api_keys": [], **given}, own_ca, files))
+def found(**given):
+    usual = {"client_key": "", "cluster_secret": SECRET, "api_keys": []}
+    return list(secret_findings({**usual, **given}))
 
 
-@pytest.mark.parametrize("config", [
-    {}, {"tls": True, "cluster_secret": SECRET}, {"api_keys": [ADMIN]}, {"tls": True, "cluster_secret": SECRET, "api_keys": [ADMIN, {"key": KEY + "2", "name": "reader"}]},
-    {"api": "rc4", "cluster_secret": SECRET}, {"api": "runbook"}, {"api": "runbook", "tls": True, "files": ["ca", "cert", "key"]},
-])
+@pytest.mark.parametrize("config", [{}, {"api_keys": [ADMIN]}, {"api_keys": [ADMIN, {"key": KEY + "2", "name": "reader"}]}])
 def test_what_is_right(config):
     assert found(**config) == []
 
 
 @pytest.mark.parametrize(("config", "parts"), [
-    ({"tls": True}, ["the nodes run without TLS"]),
-    ({"api": "rc4"}, ["no node of this version starts without it"]),
-    ({"cluster_secret": SECRET}, ["the nodes run without TLS"]),
-    ({"tls": True, "cluster_secret": "short"}, ["needs %d characters or more" % SHORTEST_SECRET]),
-    ({"tls": True, "cluster_secret": "${env:SOMETHING_LONG}"}, ["which Aether does not replace"]),
-    ({"files": ["ca", "cert", "key"]}, ["Aether ignores such files"]),
+    ({"cluster_secret": ""}, ["no node of this version starts without it"]),
+    ({"cluster_secret": "short"}, ["needs %d characters or more" % SHORTEST_SECRET]),
+    ({"cluster_secret": "${env:SOMETHING_LONG}"}, ["which Aether does not replace"]),
     *(({"api_keys": [ADMIN, entry]}, ["aether_api_keys: entry 2 needs"]) for entry in (
         ADMIN, dict(ADMIN, key="short"), dict(ADMIN, key=KEY + ":x"), dict(ADMIN, key=KEY + "2", name="a b"), dict(ADMIN, key=KEY + "4", role="ROOT"))),
-    ({"own_ca": "/authority"}, ["Aether ignores such files"]),
-    ({"api": "runbook", "tls": True, "own_ca": "/authority", "files": ["ca", "cert", "key"]}, ["both set"]),
-    ({"api": "runbook", "tls": True, "own_ca": "/authority"}, ["ansible-playbook pragmatica.aether.authority"]),
-    ({"api_keys": [dict(ADMIN, role="OPERATOR")]}, ["no key with the role ADMIN"]),
-    ({"api": "runbook", "cluster_secret": SECRET, "tls": True, "files": ["ca", None, ""]}, ["only for the API v1", "not all of aether_tls_ca"]),
+    ({"cluster_secret": "short", "api_keys": [dict(ADMIN, role="OPERATOR")]}, ["characters or more", "no key with the role ADMIN"]),
 ])
 def test_what_is_wrong_is_said_at_once(config, parts):
     sentences = found(**config)
     assert len(sentences) == len(parts) and all(any(part in sentence for sentence in sentences) for part in parts), sentences
 
 
-@given(st.text(min_size=6), st.lists(st.fixed_dictionaries({"key": st.text(min_size=6), "name": st.text(), "role": st.sampled_from(["VIEWER", "ADMIN", "?"])}), max_size=4), st.booleans(), st.sampled_from(["v1", "runbook", "auto"]))
-def test_no_sentence_has_a_secret_in_it(secret, keys, tls, api):
-    said = " ".join(found(api=api, tls=tls, cluster_secret=secret, api_keys=keys))
-    fixed = " ".join(found(api=api, tls=tls, cluster_secret="\0" * len(secret), api_keys=[dict(k, key="\0" * len(k["key"])) for k in keys]))
+@given(st.text(min_size=6), st.lists(st.fixed_dictionaries({"key": st.text(min_size=6), "name": st.text(), "role": st.sampled_from(["VIEWER", "ADMIN", "?"])}), max_size=4))
+def test_no_sentence_has_a_secret_in_it(secret, keys):
+    said = " ".join(found(cluster_secret=secret, api_keys=keys))
+    fixed = " ".join(found(cluster_secret="\0" * len(secret), api_keys=[dict(k, key="\0" * len(k["key"])) for k in keys]))
     assert all(s not in said or s in fixed for s in [secret] + [k["key"] for k in keys])
 
 
@@ -83,22 +69,14 @@ def test_a_key_in_clear_is_for_its_owner_alone(tmp_path):
     assert open_keys([None, "", *paths]) == {str(tmp_path / "groups"): "0640", str(tmp_path / "everybodys"): "0644"}
 
 
-@pytest.mark.parametrize("variables", [{"aether_tls_key": "PATH"}, {"aether_client_key": "PATH"}, {"aether_tls_own_ca": "FOLDER"}])
-def test_a_key_that_is_open_to_others_is_found_by_preflight(tmp_path, variables):
-    key = tmp_path / "ca.key"
+def test_a_key_that_is_open_to_others_is_found_by_preflight(tmp_path):
+    key = tmp_path / "client.key"
     key.write_text("-----BEGIN PRIVATE KEY-----\nMHc=\n")
     key.chmod(0o644)
-    given = {name: value.replace("PATH", str(key)).replace("FOLDER", str(tmp_path)) for name, value in variables.items()}
-    (entry,) = for_preflight(inventory({"n1": dict(given, aether_api="runbook")}))
-    assert any("%s has a private key, and other users" % key in sentence for sentence in entry["errors"])
+    (entry,) = for_preflight(inventory({"n1": {"aether_client_key": str(key)}}))
+    assert f"{key} has a private key, and other users" in " ".join(entry["errors"])
 
 
-def test_a_key_in_a_variable_is_not_taken_for_a_path():
-    own = Issued("n1")
-    pem = own.key_file().decode()
-    tls = {"aether_tls": True, "aether_tls_key": pem, "aether_tls_cert": own.pem.decode(), "aether_tls_ca": own.pem.decode()}
-    (entry,) = for_preflight(inventory({"n1": dict(tls, aether_api="runbook")}))
-    assert entry["errors"] == [] and pem.splitlines()[1] not in str(entry)
 
 
 def test_what_an_operation_returns_on_the_controller_has_no_secret_in_it():
@@ -128,7 +106,7 @@ def test_a_module_that_is_shipped_lies_in_no_file(transport, variables):
 def test_a_key_has_its_application_roles(roles, written):
     keys = [dict(ADMIN, app_roles=roles)]
     assert found(api_keys=keys) == []
-    assert "%s:ops:%s:ADMIN" % (KEY, written) in node_secrets("", keys)
+    assert "%s:ops:%s:ADMIN" % (KEY, written) in key_list(keys)
 
 
 @pytest.mark.parametrize("roles", [["a:ADMIN"], ["a;b"], "a,b", [""], [["a"]], {"a": 1}, 5])

@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.conf
 
 
 def remarks(wanted):
-    return configure({}, wanted, is_rc4=True).remarks
+    return configure({}, wanted).remarks
 
 
 @pytest.mark.parametrize(

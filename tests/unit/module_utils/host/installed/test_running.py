@@ -37,7 +37,7 @@ def write(path, text):
         (START, OURS, ["unit"]),
         (None, "[cluster]\n", ["toml"]),
         (None, None, []),
-        (OURS + "[Service]\nExecStart=java -jar a.jar\n", "[cluster]\n", []),
+        (OURS + "[Service]\nExecStart=java -jar a.jar\n", "[cluster]\n", ["toml"]),
     ],
 )
 def test_files_without_the_first_line_of_a_release_are_foreign(tmp_path, unit, toml, expected):

@@ -30,7 +30,9 @@ def units_in_the_folder(host, monkeypatch):
 
 def install(host, **variables):
     given = {f"aether_{name}": value for name, value in variables.items()}
-    node = NodeFiles({**given, "aether_config_dir": str(host.root / "etc")})
+    node = NodeFiles(
+        {"aether_cluster_secret": "s" * 16, **given, "aether_config_dir": str(host.root / "etc")}
+    )
     host.write("units/aether.service", node.unit())
     for file in node.files():
         if file["path"].startswith(str(host.root)) and text_of(file):
@@ -69,6 +71,7 @@ def test_no_file_keeps_a_secret(host, variables):
 
 def test_a_node_without_secrets_stays_as_it_is(host):
     install(host)
+    secret_files.remove_secrets("aether", is_dry_run=False)
     before = host.files()
     assert secret_files.remove_secrets("aether", is_dry_run=False) == []
     assert host.files() == before
@@ -79,7 +82,8 @@ def test_what_the_administrator_has_written_stays(host):
     host.write("etc/aether.env", with_lines("MINE=1\n", f'OWN="{SECRET}"\n'))
     host.write("etc/secrets.env", "TOKEN=mine")
     host.write("etc/node.key", "mine")
-    assert secret_files.remove_secrets("aether", False) == [str(host.root / "etc/aether.env")]
+    written = [f"{host.root}/etc/{name}" for name in ("cluster-secret", "api-keys", "aether.env")]
+    assert secret_files.remove_secrets("aether", False) == written
     assert (host.root / "etc/aether.env").read_text() == "MINE=1\n"
 
 

@@ -13,9 +13,6 @@ from contextlib import suppress
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
-    Floor,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.archive import (
     UnfitJar,
     verify,
@@ -27,9 +24,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     build,
     deploy,
 )
-from support.clusters.deploying import QUICK, ROUTES, SHOP, members, release
+from support.clusters.rc4_members import SHOP, Members
 from support.files.slice_jars import blueprint_jar, slice_jar
-from support.hosts.disks import run
 
 CART = "org.example:cart:1.0.0"
 TEXT = SHOP % ("1.0.0", "1.0.0")
@@ -56,7 +52,7 @@ DAMAGES = {
 
 def refusal(source):
     with pytest.raises(AetherError) as error:
-        build.read_build(source, [source.parent], Floor)
+        build.read_build(source, [source.parent])
     return error.value.message
 
 
@@ -87,7 +83,7 @@ def test_an_unrelated_jar_is_skipped(shop, tmp_path):
     (tmp_path / "cart-0.9.0.jar").write_bytes(b"")
     (tmp_path / "folder.jar").mkdir()
     cart = slice_jar(tmp_path / "unusual.jar", CART)
-    assert build.read_build(shop, [tmp_path], Floor).files == {CART: cart}
+    assert build.read_build(shop, [tmp_path]).files == {CART: cart}
 
 
 def test_any_changed_byte_is_harmless_or_an_unfit_jar(tmp_path):
@@ -104,37 +100,36 @@ def test_any_changed_byte_is_harmless_or_an_unfit_jar(tmp_path):
             assert read_slice(jar).artifact == CART
 
 
+@pytest.fixture
+def cluster(tmp_path, quick_deployments):
+    with Members(tmp_path) as members:
+        yield members.start_all()
+
+
 @pytest.mark.lengthy
-def test_a_damaged_library_is_named(shop, tmp_path):
+def test_a_damaged_library_is_named(cluster, shop, tmp_path):
     slice_jar(tmp_path / "cart-1.0.0.jar", CART, libraries="[shared]\norg.example:lib:^2.0.0\n")
     with_damaged(tmp_path / "lib-2.0.0.jar", "Lib.class")
-    with members(tmp_path) as cluster, pytest.raises(AetherError, match="lib-2.0.0.jar is damaged"):
-        run(deploy, cluster, cluster.disks, src=str(shop))
+    assert "lib-2.0.0.jar is damaged" in cluster.refusal(deploy, src=str(shop)).message
 
 
 @pytest.mark.lengthy
-def test_a_version_whose_jar_is_damaged_on_the_hosts_can_be_replaced(tmp_path):
-    with members(tmp_path) as cluster:
-        release(cluster, tmp_path, "1.0.0")
-        for jar in (tmp_path / "hosts").rglob("cart-1.0.0.jar"):
-            jar.write_bytes(jar.read_bytes()[:100])
-        assert "is deployed" in release(cluster, tmp_path, "1.1.0")["msg"]
+def test_a_version_whose_jar_is_damaged_on_the_hosts_can_be_replaced(cluster, tmp_path):
+    cluster.task(deploy, **cluster.build("1.0.0"))
+    for jar in (tmp_path / "hosts").rglob("cart-1.0.0.jar"):
+        jar.write_bytes(jar.read_bytes()[:100])
+    assert "is deployed" in cluster.task(deploy, **cluster.build("1.1.0"))["msg"]
 
 
 @pytest.mark.lengthy
-def test_a_slice_is_replaced_without_being_in_memory(shop, tmp_path):
+def test_a_slice_is_replaced_without_being_in_memory(cluster, tmp_path):
     size = 32 * 2**20
-    lines = []
-    with members(tmp_path) as cluster:
-        for version in ("1.0.0", "1.1.0"):
-            jar = slice_jar(tmp_path / f"{version}.jar", f"org.example:cart:{version}", (), ROUTES)
-            add(jar, "filling", bytes(size), zipfile.ZIP_STORED)
-            shop.write_text(SHOP % (version, version) + "instances = 3\n")
-            given = {"src": str(shop), "check_path": "/cart/count", **QUICK}
-            tracemalloc.start()
-            try:
-                run(deploy, cluster, cluster.disks, progress=lines.append, **given)
-                assert tracemalloc.get_traced_memory()[1] < size / 2
-            finally:
-                tracemalloc.stop()
-    assert any(line.startswith("Starting a copy") for line in lines)
+    for version in ("1.0.0", "1.1.0"):
+        given = cluster.build(version)
+        add(tmp_path / f"cart-{version}.jar", "filling", bytes(size), zipfile.ZIP_STORED)
+        tracemalloc.start()
+        try:
+            assert "is deployed" in cluster.task(deploy, **given)["msg"]
+            assert tracemalloc.get_traced_memory()[1] < size / 2
+        finally:
+            tracemalloc.stop()

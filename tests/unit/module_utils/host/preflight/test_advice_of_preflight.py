@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
     check_hosts,
 )
-from support.hosts.preflight_facts import entry, hosts, one, open_network
+from support.hosts.preflight_facts import entry, open_network
 
 PEERS = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090", "n3:10.0.0.3:8090"]
 UNREACHABLE = {"facts": None, "unreachable": "Connection timed out."}
@@ -41,16 +41,6 @@ def test_no_profile_is_offered_to_a_host_that_meets_none():
     assert errors(five(1, "")) == []
 
 
-@pytest.mark.parametrize("count", [1, 2, 4, 14, 16, 17])
-def test_an_option_for_the_size_is_offered_only_where_it_helps(count):
-    def size(allow_even):
-        return one(check_hosts(open_network(hosts(count)), allow_even), "size")
-
-    helps = size(False).level == "error" and size(True).level != "error"
-    assert ("aether_allow_" in size(False).sentence) == helps
-    assert "aether_allow_" not in size(True).sentence
-
-
 def test_an_unreachable_member_is_to_stay_in_the_inventory():
     running = [entry(name, facts={"peers": PEERS}) for name in ("n1", "n2")]
     down = entry("n3", entry=UNREACHABLE)
@@ -67,7 +57,7 @@ def test_an_unreachable_member_is_to_stay_in_the_inventory():
 
 def test_a_member_that_the_inventory_lacks_is_to_be_put_back_first():
     running = [entry(name, facts={"peers": PEERS}) for name in ("n1", "n2", "n3")]
-    lacking = check_hosts(open_network(running[:2]), allow_even=True)
+    lacking = check_hosts(open_network([*running[:2], entry("n4")]))
     assert errors(lacking) == ["lists", "lists"]
     assert "back into the group aether_nodes, also if remove_node" in lacking[0].sentence
     assert errors(check_hosts(open_network(running))) == []

@@ -21,11 +21,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.p
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     environment_lines,
 )
+from support.hosts.closed_ports import closed_port
 from support.hosts.postgresql import PASSWORD, READY, database, finish, message, server
 from support.hosts.preflight_facts import hosts
 from support.plays.actions import module
 from support.plays.host_variables import run
 
+CLOSED = closed_port()
 URL = "postgresql://127.0.0.1:%d/shop"
 
 
@@ -85,9 +87,9 @@ def test_a_database_is_new_when_a_key_beside_its_url_is(tmp_path, key):
 
 def test_the_server_is_asked_that_the_nodes_use():
     with server(allowing_97) as port:
-        (sentence,) = check([replace(database(port), port=1)], 2)[0].values()
-        assert check([replace(database(1), port=port)], 2) == ({}, [])
-    assert "at 127.0.0.1:1 as joe" in sentence and "win over async_url: port." in sentence
+        (sentence,) = check([replace(database(port), port=CLOSED)], 2)[0].values()
+        assert check([replace(database(CLOSED), port=port)], 2) == ({}, [])
+    assert f"at 127.0.0.1:{CLOSED} as joe" in sentence
 
 
 @pytest.mark.parametrize(
@@ -113,7 +115,7 @@ def test_each_limit_is_compared_with_its_own_connections(limits, words):
 
 
 def told(on_errors, stub=None, **more):
-    given = [{"section": "database", "async_url": URL % 1, "username": "joe"}]
+    given = [{"section": "database", "async_url": URL % CLOSED, "username": "joe"}]
     passwords = {"database": "pass'w\\ord\""}
     options = dict(databases=given, passwords=passwords, on_errors=on_errors, **more)
     code, answer = module("aether_database_info", stub=stub, **options)
@@ -130,12 +132,14 @@ def test_the_module_fails_warns_or_reports():
     code, answer = told("report")
     assert code == 0 and "warnings" not in answer
     (sentence,) = answer["refused"]
-    assert "cannot use the database shop at 127.0.0.1:1 as joe: Connection refused" in sentence
+    assert (
+        f"cannot use the database shop at 127.0.0.1:{CLOSED} as joe: Connection refused" in sentence
+    )
 
 
 @pytest.mark.lengthy
 def test_a_database_that_the_node_has_already_is_no_reason_to_stop(tmp_path):
-    (tmp_path / "aether.toml").write_text('async_url = "%s"\nusername = "joe"\n' % (URL % 1))
+    (tmp_path / "aether.toml").write_text('async_url = "%s"\nusername = "joe"\n' % (URL % CLOSED))
     lines = environment_lines({"AETHER_DATABASE_PASSWORD": "pass'w\\ord\""})
     (tmp_path / "aether.env").write_text(lines)
     code, answer = told("fail", config_dir=str(tmp_path))
@@ -164,6 +168,7 @@ def test_the_journal_has_no_password(tmp_path):
 def test_the_databases_come_from_the_inventory():
     shop = {"async_url": "postgresql://db/shop", "username": "joe", "password": "one"}
     stock = {"async_url": "postgresql://db:5432/stock", "pool_config": {"max_connections": 7}}
+    stock["username"] = "ann"
     config = {"aether_config": {"database": dict(shop, stock=stock)}}
     own = {"aether_extra_env": {"AETHER_DATABASE_STOCK_PASSWORD": "two"}}
     sent = run(
@@ -182,7 +187,7 @@ def test_the_databases_come_from_the_inventory():
     [
         {},
         {"aether_config": {"app": {"x": 1}}},
-        {"aether_config": {"database": {"host": "db"}}},  # refused elsewhere
+        {"aether_config": {"database": {"host": "db"}}},  # its slice has the rest
     ],
 )
 def test_without_a_database_no_module_runs(variables):

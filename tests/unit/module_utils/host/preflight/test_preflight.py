@@ -16,24 +16,23 @@ import subprocess
 import sys
 import threading
 from contextlib import redirect_stdout
-from urllib.parse import urlsplit
 
 import pytest
 from ansible.module_utils import basic
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import listening
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import machine
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import preflight as operation
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.ports import named_ports
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import check_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.reachability import reach_findings
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import ERROR, NOTE, WARNING
 from support.clusters.fakes import parameters
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from simnode.testing import SimCluster, free_ports
+from simrc4.free_ports import free_ports
+from simrc4.testing import Cluster
 from support.hosts.preflight_facts import Network, entry, hosts, jdk, lines, one, open_network
 
 MODULES = "ansible_collections.pragmatica.aether.plugins.modules."
@@ -95,12 +94,12 @@ def test_each_finding_comes_alone_and_says_what_is_wrong(code, level, change, pa
 
 
 @pytest.mark.parametrize(
-    "count, allow_even, leaving, level",
-    [(1, False, (), ERROR), (2, False, (), ERROR), (4, False, (), ERROR), (4, True, (), NOTE), (6, True, (), NOTE), (8, True, (), NOTE), (9, False, (), None), (15, False, (), None), (17, False, (), WARNING), (4, False, ("n4",), None), (5, False, ("n4",), ERROR)],
+    "count, leaving, advice",
+    [(1, (), "Put three hosts"), (2, (), "one more host"), (4, (), "one more host"), (9, (), ""), (11, (), "take hosts out"), (4, ("n4",), ""), (5, ("n4",), "one more host")],
 )
-def test_the_number_of_members_is_odd_from_three_to_fifteen(count, allow_even, leaving, level):
-    found = [f for f in check_hosts(open_network(hosts(count)), allow_even, leaving) if f.code == "size"]
-    assert [f.level for f in found] == ([level] if level else [])
+def test_the_number_of_members_is_odd_from_three_to_nine(count, leaving, advice):
+    found = [f for f in check_hosts(open_network(hosts(count)), leaving) if f.code == "size"]
+    assert [(f.level, advice in f.sentence) for f in found] == ([(ERROR, True)] if advice else [])
 
 
 def test_a_port_that_somebody_else_holds_is_named_with_its_holder_and_not_asked():
@@ -121,10 +120,6 @@ def test_clocks_that_the_time_on_the_way_explains_are_not_judged():
     assert check_hosts(open_network(entries)) == []
 
 
-def test_releases_before_quic_are_asked_over_tcp_and_for_no_gossip():
-    assert [(p.name, p.protocol) for p in named_ports(dict(cluster_port=8090, management_port=8080, app_http_port=8070, cluster_protocol="tcp"))] == [
-        ("cluster", "tcp"), ("management", "tcp"), ("app-http", "tcp"),
-    ]
 
 
 def test_accepted_findings_are_warnings():
@@ -304,7 +299,7 @@ def test_a_healthy_cluster_of_any_shape_has_no_errors(data):
 
 
 def params(entries, **changes):
-    return parameters(operation, **dict(dict(hosts=entries, retired=[], connect_timeout=0.5, read_timeout=0.7), **changes))
+    return parameters(operation, **dict(dict(hosts=entries, connect_timeout=0.5, read_timeout=0.7), **changes))
 
 
 def test_the_operation_fails_with_everything():
@@ -326,14 +321,13 @@ def test_a_controller_without_httpx_is_not_ready(monkeypatch):
     assert not report["ready"] and "%s -m pip install 'httpx<1'" % sys.executable in report["msg"]
 
 
+@pytest.mark.lengthy
 def test_nodes_that_run_say_what_the_key_may_do():
     keys = {"reading-key-000000": "VIEWER", "drain-key-00000000": "OPERATOR", "admin-key-00000000": "ADMIN"}
-    with SimCluster(3, api_keys=keys) as cluster:
-        cluster.key = "admin-key-00000000"
-        cluster.start_all()
-        places = {n: urlsplit(url) for n, url in cluster.endpoints.items()}
-        running = [entry(n, address=p.hostname, management_port=p.port, endpoint="%s=%s" % (n, cluster.endpoints[n]), facts=dict(active=True, node_id=n)) for n, p in places.items()]
-        before = {n: node.store.entries.copy() for n, node in cluster.nodes.items()}
+    with Cluster() as cluster:
+        cluster.form(environ={"AETHER_API_KEYS": ";".join("%s:%s:service:%s" % (key, role, role) for key, role in keys.items())})
+        running = [entry(n, endpoint="%s=%s" % (n, cluster.url(n)), facts=dict(active=True, node_id=n)) for n in cluster.runs]
+        before = cluster.get("n1", "/config")
 
         def codes(entries=running, **changes):
             result = operation.run(params(entries, on_errors="report", **changes), Session)
@@ -349,7 +343,7 @@ def test_nodes_that_run_say_what_the_key_may_do():
         assert codes([entry("n1", facts=dict(active=False))], key_role="ADMIN", api_key="reading-key-000000") == []  # nobody there to ask
         assert codes(running, key_role="OPERATOR", api_key="admin-key-00000000", cluster_secret="a secret", ca_path="both") == []  # plain HTTP needs none of them
         assert codes(secure, key_role="OPERATOR", cluster_secret="a secret", ca_path="both") == ["not_judged"]
-        assert {n: node.store.entries for n, node in cluster.nodes.items()} == before
+        assert cluster.get("n1", "/config") == before
 
 
 # --- the modules on this machine ----------------------------------------------------------------------------------------
@@ -495,7 +489,13 @@ def test_a_listener_that_nobody_asks_ends_by_itself(ports):
     assert probe(targets(ports), seconds=0.5) == ["timeout", "refused"]
 
 
-def test_a_name_that_does_not_resolve_and_a_silent_port(ports):
+def test_a_name_that_does_not_resolve_and_a_silent_port(ports, monkeypatch):
+    def resolve(name, *given, real=socket.getaddrinfo, **more):
+        if name.endswith(".invalid"):
+            raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
+        return real(name, *given, **more)
+
+    monkeypatch.setattr(socket, "getaddrinfo", resolve)
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as silent:
         silent.bind(("127.0.0.1", ports[0]["port"]))
         asked = targets(ports[:1], "a", "no-such-name.invalid") + targets(ports[:1], "b", method="quic")
@@ -529,7 +529,7 @@ def test_what_a_host_offers(tmp_path):
         tcp, udp = listener.getsockname()[1], datagrams.getsockname()[1]
         facts = call(
             "_aether_preflight_info", cluster_port=udp, management_port=tcp, app_http_port=0, java="no-such-java", install_dir=str(tmp_path / "not" / "there"), data_dir=str(tmp_path),
-            service="no-such-service", api="runbook",
+            service="no-such-service", keeper=False,
         )
     by_name = {p["name"]: p for p in facts["ports"]}
     assert set(by_name) == {"cluster", "gossip", "management"}  # what is no port is left to the findings

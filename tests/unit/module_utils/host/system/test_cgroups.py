@@ -7,10 +7,8 @@
 from __future__ import annotations
 
 import time
-from unittest.mock import Mock
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.adopt import foreign_node
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import cgroups, machine
 
 SERVICE = "system.slice/aether.service"
@@ -85,29 +83,6 @@ def test_a_warm_page_cache_is_available(write, monkeypatch, files):
     monkeypatch.setattr(machine, "read_text", lambda _path: "MemAvailable: 9000000 kB")
     write(files)
     assert machine.memory_mb("MemAvailable") == 250
-
-
-@pytest.mark.parametrize(
-    ("limit", "options", "memory_mb"),
-    [
-        (f"{SERVICE}/memory.max", [], 2048),
-        ("system.slice/memory.max", [], 2048),
-        (f"memory/{SERVICE}/memory.limit_in_bytes", [], 2048),
-        (f"{SERVICE}/memory.high", [], 24576),
-        (f"{SERVICE}/memory.max", ["-XX:-UseContainerSupport"], 24576),
-    ],
-)
-def test_adopt_reads_the_memory_that_java_sees(write, monkeypatch, limit, options, memory_mb):
-    monkeypatch.setattr(machine, "read_text", lambda _path: f"MemTotal: {24 * 2**20} kB")
-    write({limit: 2048 * MB})
-    command = ["java", *options, "-jar", "missing.jar"]
-    process = Mock(pid=PID, command=command, folder="/missing", service="", environment={})
-    process.owner = (0, 0)
-    process.open_file.return_value = ("",)
-    module = Mock(params={"service": "missing", "java": "java", "data_dir": "/missing"})
-    monkeypatch.setattr(foreign_node, "property_of", lambda *_arguments: "")
-    monkeypatch.setattr(foreign_node.ForeignNode, "jars", lambda _node: [])
-    assert foreign_node.ForeignNode(module, process).facts()["memory_mb"] == memory_mb
 
 
 def test_an_exhausted_limit_is_busy_on_an_idle_machine(write, monkeypatch):

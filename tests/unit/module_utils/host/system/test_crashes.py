@@ -34,7 +34,7 @@ def printed(restarts, minutes_ago):
     unit = {"Id": "shop.service", "LoadState": "loaded", "NRestarts": restarts}
     crashes = recent_crashes(SimpleNamespace(run_command=journalctl), unit)
     to_fix = host_history.of_crashes([Host("n3", "i-0a1", state=HostState(crashes=crashes))])
-    return attention.attention_lines(attention.with_plays(to_fix, "", False), "")
+    return attention.attention_lines(attention.with_plays(to_fix), "")
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import os
 import sys
-from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import (
@@ -20,7 +19,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.p
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import machine, runtimes
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
     NodeFiles,
 )
 from support.hosts.preflight_facts import hosts, jdk, one, open_network
@@ -75,11 +73,10 @@ def test_the_python_of_the_system_unless_it_is_too_old(tmp_path, monkeypatch, ta
     assert runtimes.find_python(never) == (str(python) if stays else sys.executable)
 
 
-@pytest.mark.parametrize("api", ["v1", "rc4"])
-def test_the_unit_has_what_was_found_last_unless_the_inventory_names_a_java(api):
+def test_the_unit_has_what_was_found_last_unless_the_inventory_names_a_java():
     looks = {"aether__host": {"java": "java", "python": "/usr/bin/python3.11"}}
     looks["aether__java_now"] = {"java": "/opt/jdk/bin/java"}
-    unit = NodeFiles(looks, replace(NO_STEP, api=api)).unit()
+    unit = NodeFiles(looks).unit()
     assert "ExecStart=/opt/jdk/bin/java " in unit and "python3 " not in unit
     assert "ExecStart=/own/java " in NodeFiles({**looks, "aether_java": "/own/java"}).unit()
 

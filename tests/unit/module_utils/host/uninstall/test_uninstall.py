@@ -11,6 +11,7 @@ import os
 import pwd
 import re
 import shutil
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -32,13 +33,13 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.uninstall 
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.units import unit
+from support.files.node_jars import node_jar
 from support.files.stored_states import CART, GREETER, STORED
 from support.hosts.installed_hosts import RELEASE, STATE, USER
 
 
-@pytest.mark.parametrize("api", ["v1", "rc4"])
-def test_the_unit_says_where_the_files_are_and_all_of_them_go(host, api):
-    host.install(api=api)
+def test_the_unit_says_where_the_files_are_and_all_of_them_go(host):
+    host.install()
     host.write("aether.former")
     host.write("lib/aether/.rolling")  # of the first release
     (host.root / "lib/aether/.m2").mkdir()
@@ -52,6 +53,24 @@ def test_the_unit_says_where_the_files_are_and_all_of_them_go(host, api):
     assert host.files() == ["elsewhere/repository/other.jar"]
     assert not any((host.root / path).exists() for path in shown)
     assert removal.paths_of(host.node()) == ([], [])
+
+
+def test_what_an_april_build_has_left_goes(host):
+    unit = Path(__file__).with_name("april.service").read_text(encoding="utf-8")
+    for folder in ("/opt/aether", "/etc/aether", "/var/lib/aether"):
+        unit = unit.replace(folder, f"{host.root}{folder}")
+    host.write("units/aether.service", unit.replace("=aether\n", f"={USER}\n"))
+    node_jar(host.root / "opt/aether" / RELEASE, "1.0.0-alpha")
+    (host.root / "opt/aether/current").symlink_to(Path(RELEASE).parent)
+    host.write("opt/aether/booting.py")
+    host.write("etc/aether/aether.toml", MARK)
+    host.write("etc/aether/secrets.env", with_lines("", 'AETHER_API_KEYS="secret"\n'))
+    for name in ("drains/n1.json", "repository/a.jar", ".running"):
+        host.write(f"var/lib/aether/{name}")
+    part = host.node()
+    assert (part.facts["node_id"], part.facts["foreign"]) == ("n1", [])
+    removal.remove(host.module, part)
+    assert host.files() == []
 
 
 def test_files_lines_and_linked_folders_of_others_stay_and_are_named(host):
@@ -93,7 +112,7 @@ def test_nothing_of_a_node_that_was_installed_by_hand_goes(host, file):
 def test_purge_leaves_the_releases_and_uninstall_finds_them_without_the_unit(host):
     host.install()
     removal.purge(host.module)
-    assert host.files() == ["opt/aether/booting.py", "opt/aether/" + RELEASE]
+    assert host.files() == ["opt/aether/launcher/members", "opt/aether/" + RELEASE]
     removal.remove(host.module, host.node())
     assert host.files() == []
 
@@ -307,7 +326,7 @@ def test_storage_stays_where_no_node_has_used_it(host):
 
 
 def test_what_is_older_than_adopt_stays_whatever_its_name(host):
-    host.install(api="rc4")
+    host.install()
     older = ["lib/aether/java_pid7.hprof", "lib/aether/storage/invoices/1.pdf"]
     for path in [*older, "lib/aether/java_pid8.hprof", "lib/aether/storage/ids/n1-1/state"]:
         host.write(path)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The files of a node of 1.0.0-rc4, as the simulated node reads them."""
+"""The files of a node, as the simulated node reads them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from string import Template
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.launch_rules import (
     Launch,
@@ -20,9 +19,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import Membership
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
     node_id_of,
     peers_of,
@@ -35,17 +31,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.r
     digest,
     text_of,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    quorum_check,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
     comparison,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step.start import (
-    verify_start,
-)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
-    for_plan,
     for_preflight,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
@@ -56,23 +45,20 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_no
     wanted_node,
 )
 from simrc4 import admission
-from simrc4.testing import Cluster
 from simrc4.world import World
-from support.clusters.fakes import parameters
-from support.files.node_jars import node_jar
+from support.files.node_files import SECRET
 from support.plays.host_variables import inventory
 from support.plays.rc4_plays import environment_of
 
 NAMES = ["n1", "n2", "n3"]
 ENTRIES = ["%s-4:%s:8090" % (name, name) for name in NAMES]
-SECRET = {"aether_cluster_secret": "a secret of the cluster"}
 KEYS = {"aether_api_keys": [{"key": "0123456789abcdef", "name": "ops", "role": "ADMIN"}]}
 JWT = {"aether_app_access": "jwt", "aether_config": {"app-http": {"jwks_url": "https://a/b"}}}
 
 
 def files_of(name, variables, **of_step):
-    step = {"node": name, "node_id": name + "-4", "api": "rc4", "action": "form"}
-    step.update(entries=ENTRIES, endpoints=[], repositories=["local"], **of_step)
+    step = {"node": name, "node_id": name + "-4", "action": "form"}
+    step.update(entries=ENTRIES, repositories=["local"], **of_step)
     service = NodeFiles({**SECRET, **variables}, MemberStep.from_data(step)).service()
     assert service["enabled"] is True
     return {file["path"]: text_of(file) for file in service["files"]}
@@ -116,22 +102,6 @@ def test_they_form_a_cluster_that_wants_keys_unless_it_is_public(variables, with
     key = {"X-API-Key": admin_key(SECRET["aether_cluster_secret"])}
     assert world.request("n1", "GET", path, headers={}).status == without_key
     assert "STABLE" in str(world.request("n1", "GET", path, headers=key).body)
-
-
-@pytest.mark.parametrize("reads_management_mode", [True, False])
-def test_an_open_api_is_noticed_before_there_is_a_leader(reads_management_mode):
-    with Cluster(time_factor=0.01, reads_management_mode=reads_management_mode) as cluster:
-        toml = 'security_mode = "none"\n[management]\nsecurity_mode = "api-key"\n'
-        cluster.start_node("n1", "n1-1", {name + "-1": name for name in NAMES}, toml)
-        cluster.advance(10)
-        given = parameters(quorum_check, endpoints=cluster.endpoint_list(["n1"]), api="rc4")
-        wanted = {"keys": True, "peers": [], "release": "", "banner": "", "tls": False}
-        with Session(given) as session:
-            if reads_management_mode:
-                assert verify_start(session, "n1", {"running": True}, wanted)
-                return
-            with pytest.raises(AetherError, match="Set aether_app_access to api_key"):
-                verify_start(session, "n1", {"running": True}, wanted)
 
 
 def test_a_joiner_is_absent_from_its_peers_and_its_genesis_voters():
@@ -183,22 +153,22 @@ def test_systemd_starts_it_by_itself_and_only_through_the_launcher():
     ],
 )
 def test_what_the_adapter_and_the_launcher_need_cannot_be_configured(config, part):
-    findings = node_findings({**SECRET, "aether_config": config}, "rc4", Membership(NAMES))
+    findings = node_findings({**SECRET, "aether_config": config}, NAMES)
     assert part in " ".join(findings)
 
 
 @pytest.mark.parametrize(
     "variables, members, part",
     [
-        ({"aether_cluster_secret": ""}, Membership(NAMES), "aether_cluster_secret is not set"),
-        ({"aether_cluster_name": "Shop"}, Membership(NAMES), "name is 'Shop'"),
-        ({"aether_extra_env": {"AETHER_CLUSTER_NAME": "a_"}}, Membership(NAMES), "name is 'a_'"),
-        ({}, Membership(["db", "db-2", "n3"]), "db-2 has a name that a process of db"),
-        ({"aether_config": {"storage": {"a": {"disk_path": "/a"}}}}, Membership(NAMES), "previous"),
+        ({"aether_cluster_secret": ""}, NAMES, "aether_cluster_secret is not set"),
+        ({"aether_cluster_name": "Shop"}, NAMES, "name is 'Shop'"),
+        ({"aether_extra_env": {"AETHER_CLUSTER_NAME": "a_"}}, NAMES, "name is 'a_'"),
+        ({}, ["db", "db-2", "n3"], "db-2 has a name that a process of db"),
+        ({"aether_config": {"storage": {"a": {"disk_path": "/a"}}}}, NAMES, "previous"),
     ],
 )
 def test_what_the_product_would_refuse_is_found(variables, members, part):
-    (sentence,) = node_findings({**SECRET, **variables}, "rc4", members)
+    (sentence,) = node_findings({**SECRET, **variables}, members)
     assert part in sentence
 
 
@@ -216,24 +186,13 @@ def test_what_the_product_would_refuse_is_found(variables, members, part):
 def test_a_backup_that_cannot_work_is_refused(section, environment, part):
     config = {"backup": {"enabled": True, **section}}
     variables = {**SECRET, "aether_config": config, "aether_extra_env": environment}
-    (sentence,) = node_findings(variables, "rc4", Membership(NAMES))
+    (sentence,) = node_findings(variables, NAMES)
     assert part in sentence
 
 
 def test_backup_and_numbered_names_are_fine():
     variables = {**SECRET, "aether_config": {"backup": {"enabled": True, "path": "backup"}}}
-    assert node_findings(variables, "rc4", Membership(["n-1", "n-2", "n-3"])) == []
-
-
-def test_the_release_that_starts_decides_what_is_wrong(tmp_path):
-    jar = node_jar(tmp_path / "a.jar", "1.0.0-rc4", "1.0.0-rc4")
-    april = {"active": True, "jar_releases": {"current": {"generation": "alpha"}}}
-    new = inventory({name: {"aether_jar": str(jar)} for name in NAMES})
-    running = inventory({name: {"aether_jar": str(jar), "aether__host": april} for name in NAMES})
-    for hosts in (for_preflight(new), for_plan(new, True), for_plan(running, True, "upgrade")):
-        assert "aether_cluster_secret is not set" in hosts[0]["errors"][0]
-    (first, *_others) = for_plan(running, True, "restart")
-    assert (first["errors"], first["wanted_generation"]) == ([], "rc4")
+    assert node_findings(variables, ["n-1", "n-2", "n-3"]) == []
 
 
 def test_the_preflight_knows_members_by_their_names():
@@ -251,20 +210,3 @@ def test_a_running_node_is_compared_with_the_files_of_its_start():
     digests = {path: digest(text) for path, text in files.items() if "/etc/aether" in path}
     wanted = wanted_node(SECRET, "n1", {**seen, "digests": digests})
     assert (wanted["arguments"], wanted["digests"]) == (command_of(files)[1:-1], digests)
-    assert wanted["enabled"] is True
-
-
-@pytest.mark.parametrize(
-    "code, lines, part",
-    [
-        (65, ["FATAL: refusing to start: config file 'a' (--config=)"], "Correct aether_config"),
-        (1, ["FATAL: stream WAL directory a is not writable"], "folder storage"),
-        (2, ["DrainProcedure: DRAINING (reason=QUORUM_LOSS)", "Bye"], "has halted"),
-        (2, ["SWIM failed to start on UDP port 8190"], "uses that port"),
-        (78, [], "from another process"),
-    ],
-)
-def test_the_end_of_a_process_has_a_reason(code, lines, part):
-    start = {"running": False, "exit_code": code, "lines": lines}
-    (finding,) = NODES["rc4"].check_start(start, {"node": "n1"})
-    assert part in finding.sentence
