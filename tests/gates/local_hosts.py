@@ -22,10 +22,9 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import adapter
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.launcher_files import (
-    LauncherFiles,
-    Listed,
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
+    adapter,
+    launcher_files,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
@@ -266,7 +265,7 @@ class LocalHosts:
 
     def _start(self, names, founders):
         for name in names:
-            LauncherFiles(str(self[name].path("/opt/aether"))).invite(founders)
+            launcher_files.LauncherFiles(str(self[name].path("/opt/aether"))).invite(founders)
             self[name].start()
         nodes = [self.cluster.running[name] for name in names]
         self.cluster.until(lambda: all(n.runtime == "ACTIVE" and n.is_warm() for n in nodes))
@@ -284,7 +283,7 @@ class LocalHosts:
     def _listed(self, name):
         variables = {**self.variables, **self.host_variables[name]}
         scheme = "https" if variables.get("aether_tls", True) else "http"
-        return Listed(
+        return launcher_files.Listed(
             name,
             f"127.0.0.1:{variables['aether_cluster_port']}",
             f"{scheme}://127.0.0.1:{variables['aether_management_port']}",
@@ -315,7 +314,9 @@ class LocalHosts:
             (adapter.SOURCE, ADAPTER.read_text()),
         ):
             host.write(f"/opt/aether/releases/{release}/{adapter.FOLDER}/{name}", text)
-        LauncherFiles(str(host.path("/opt/aether"))).write_members(map(self._listed, members))
+        launcher_files.LauncherFiles(str(host.path("/opt/aether"))).write_members(
+            map(self._listed, members)
+        )
         host.path("/opt/aether/current").symlink_to(release_folder)
         for folder in ("/etc/aether", "/var/lib/aether"):
             host.path(folder).mkdir(0o750)

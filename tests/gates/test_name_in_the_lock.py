@@ -8,6 +8,8 @@ import json
 
 import pytest
 
+SCALE = "aether_artifact=org.example:cart:1.0.0 aether_instances=3"
+
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
@@ -21,7 +23,7 @@ import pytest
         ),  # imports full_restart
         (
             "scale_slices",
-            "aether_artifact=org.example:cart:1.0.0 aether_instances=3",
+            SCALE,
             "Scale the slice or apply the blueprint",
         ),
     ],

@@ -22,7 +22,7 @@ def builds_of(hosts):
 @pytest.mark.slow
 def test_a_rollback_succeeds_while_the_application_fails(hosts):
     (previous,) = builds_of(hosts)
-    for name in cluster.ids:
+    for name in hosts.names:
         hosts[name].switches = {"app_errors": "cart"}
     new_jar = node_jar(hosts.folder / "new/aether-node.jar", "1.0.0-rc4", compression=0)
     hosts.variables.update(aether_jar=new_jar, aether_yes=True)

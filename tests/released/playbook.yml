@@ -117,9 +117,6 @@
     logging:
       org.pragmatica.aether.api: null
 
-- name: Repair the routes after another tool has scaled a slice down
-  pragmatica.aether.aether_routes:
-
 - name: Warn at the heap usage that the runbook names
   pragmatica.aether.aether_threshold:
     metric: heap.usage

@@ -8,17 +8,17 @@ from __future__ import annotations
 
 import functools
 import re
-import sys
 import tempfile
 from pathlib import Path
 
 import pytest
 import yaml
-from support.plays.released_playbook import FORMER_ORDER, ROOT, cluster_in, results
+from support.plays.released_playbook import formed_hosts, results
 
 pytestmark = pytest.mark.processes
 
-HERE = ROOT / "tests" / "released"
+HERE = Path(__file__).resolve().parent
+MODULES = HERE.parents[1] / "plugins" / "modules"
 # Keys that are data: ids of nodes, names of artifacts and files.
 DATA = re.compile(r"^n\d$|[.:/]")
 
@@ -27,13 +27,10 @@ def tasks():
     return yaml.safe_load((HERE / "playbook.yml").read_text(encoding="utf-8"))
 
 
-def run(folder, collections=ROOT / ".dev" / "collections"):
-    """{task: its result} of the playbook, with the collection in ``collections``."""
-    with cluster_in(folder, FORMER_ORDER) as cluster:
-        for name in ("cart", "invoices", "reports"):
-            path = "/repository/org/example/%s/1.0.0/%s-1.0.0.jar" % (name, name)
-            cluster.request("PUT", "n1", path, b"a slice")
-        return results(cluster, folder, tasks(), collections)
+def run(folder):
+    """Return the result of each task of the playbook, by its name."""
+    with formed_hosts(folder) as hosts:
+        return results(hosts, tasks())
 
 
 def form(value):
@@ -74,24 +71,23 @@ def lost(wanted, found, place):
     return []
 
 
-def documented(task, collections):
+def documented(task):
     """The results that the module's documentation names."""
     (module,) = (key for key in task if "." in key)
-    path = collections / "ansible_collections" / "pragmatica" / "aether" / "plugins" / "modules"
-    path /= module.rpartition(".")[2] + ".py"
+    path = MODULES / f"{module.rpartition('.')[2]}.py"
     found = re.search(r'(?s)RETURN = r"""(.*?)"""', path.read_text()) if path.exists() else None
     return {"changed", "msg", *(yaml.safe_load(found[1]) if found else ())}
 
 
-def recorded(collections):
+def recorded():
     """For results.yml: {task: {documented key: its form}}.
 
     Equal forms are one object, which YAML writes once.
     """
     with tempfile.TemporaryDirectory() as folder:
-        found, known = run(Path(folder), collections), {}
+        found, known = run(Path(folder)), {}
     for task, name in ((task, task["name"]) for task in tasks() if task["name"] in found):
-        keys = sorted(documented(task, collections) & set(found[name]))
+        keys = sorted(documented(task) & set(found[name]))
         forms = {key: form(found[name][key]) for key in keys}
         found[name] = {key: known.setdefault(str(inner), inner) for key, inner in forms.items()}
     return found
@@ -106,6 +102,5 @@ def test_the_playbook_of_a_user_gets_what_it_got_before(tmp_path):
     assert [s for task in found for s in lost(released[task], form(found[task]), task)] == []
 
 
-if __name__ == "__main__":  # prints results.yml for the collection in a folder of collections
-    forms = recorded(Path(sys.argv[1]).resolve())
-    print(yaml.safe_dump(forms, width=150, default_flow_style=None, sort_keys=False))
+if __name__ == "__main__":  # prints results.yml, for a release that adds examples
+    print(yaml.safe_dump(recorded(), width=150, default_flow_style=None, sort_keys=False))

@@ -2,120 +2,59 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the playbook of earlier releases' users, and notes what each task gets."""
+"""Runs the tasks of earlier releases' users, and notes what each of them gets."""
 
 from __future__ import annotations
 
 import json
-import os
 import shutil
-import subprocess
-import sys
-from contextlib import contextmanager
-from pathlib import Path
+import zipfile
+from contextlib import closing, contextmanager
 
-from simnode.testing import SimCluster, with_application
+from local_hosts import LocalHosts
 
-from support.files.example_files import make_files
+from support.files.slice_jars import blueprint_jar, slice_jar
+from support.plays.gate_checks import artifact, blueprint, put_jar
 
-ROOT = Path(__file__).resolve().parents[3]
-KEY = "key-of-the-operator-4711"
-# Where the nodes look for JARs in a cluster that release 0.3.2 has formed, and in a later one.
-FORMER_ORDER, NEW_ORDER = '"builtin", "local"', '"local", "builtin"'
-ON_EACH_HOST = {"pragmatica.aether._aether_host_info", "pragmatica.aether._aether_preflight_info"}
-SYSTEMCTL = """#!/bin/sh
-printf '%%s\\n' LoadState=loaded ActiveState=active SubState=running MainPID=%d ExecMainCode=0 \\
-  ExecMainStatus=0 Result=success NRestarts=0 InvocationID= ControlGroup= WorkingDirectory=/
-"""
-
-
-def inventory(cluster, folder):
-    host = {
-        "ansible_connection": "local",
-        "ansible_python_interpreter": sys.executable,
-        "ansible_become_method": "ansible.builtin.su",
-        "ansible_host": "127.0.0.1",
-    }
-    hosts = {
-        node: dict(
-            host,
-            aether_cluster_port=port,
-            aether_management_port=management,
-            aether_data_dir=str(folder / "data" / node),
-        )
-        for node, (port, management) in cluster.ports.items()
-    }
-    variables = {
-        "aether_jar": str(folder / "my-slice-1.0.0.jar"),
-        "aether_lock_path": str(folder / "lock"),
-        "aether_user": "root",  # this machine has no user for nodes
-    }
-    return {"aether_nodes": {"hosts": hosts, "vars": variables}}
+ROUTES = [("GET", "/notes/count", "public")]
+ROLE_TASKS = {"ansible.builtin.include_role", "ansible.builtin.import_role"}
 
 
 @contextmanager
-def cluster_in(folder, order):
-    """Its nodes start no slice without its JAR, and each has a disk of its own."""
-    with SimCluster(3, api_keys={KEY: "ADMIN"}, artifacts="none") as cluster:
-        cluster.key = KEY
-        cluster.start_all(toml=lambda node: with_application(node).replace('"builtin"', order))
-        for name, node in cluster.nodes.items():
-            (folder / "data" / name).mkdir(parents=True)
-            node.settings.local = str(folder / "data" / name / "repository")
-        yield cluster
+def formed_hosts(folder):
+    """Three members, beside the files that the examples name."""
+    build = folder / "build"
+    (build / "target").mkdir(parents=True)
+    (build / "shop.toml").write_text(blueprint("shop", cart=3))
+    for version in ("1.0.0", "1.1.0"):
+        slice_jar(build / f"cart-{version}.jar", artifact("cart", version), routes=ROUTES)
+    second = blueprint("shop", "1.1.0", cart=3).replace("shop:1.0.0", "shop:1.1.0")
+    blueprint_jar(build / "target/shop-1.1.0-blueprint.jar", second, "V001__notes.sql")
+    with zipfile.ZipFile(build / "my-slice-1.0.0.jar", "w") as jar:
+        jar.writestr("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\n")
+    shutil.copytree(build, folder, dirs_exist_ok=True)
+    shutil.copytree(build, folder / ".m2/repository")
+    with closing(LocalHosts(folder)) as hosts:
+        hosts.form()
+        for name in ("invoices", "reports"):
+            put_jar(hosts, name)
+        yield hosts
 
 
-def results(cluster, folder, wanted, collections):
-    make_files(folder)
-    shutil.copytree(folder, folder / ".m2" / "repository")
-    (folder / "bin").mkdir()
-    for name, text in (("systemctl", SYSTEMCTL % os.getpid()), ("journalctl", "#!/bin/sh\n")):
-        (folder / "bin" / name).write_text(text)
-        (folder / "bin" / name).chmod(0o755)
-    names = {}
-    for number, task in enumerate(wanted):
-        if not {"ansible.builtin.include_role", "ansible.builtin.import_role"} & set(task):
-            names[task["name"]] = task.setdefault("register", "result%d" % number)
-            task["run_once"] = not ON_EACH_HOST & set(task)
-    content = "{{ {%s} | to_json }}" % ", ".join("%r: %s" % item for item in names.items())
-    keep = {"content": content, "dest": str(folder / "results.json"), "mode": "0600"}
-    port, management = cluster.ports["n1"]
-    own = {
-        "_aether_lock": {"path": str(folder / "lock")},
-        "_aether_service": {"cluster_port": port, "management_port": management, "settle": 0},
-        "aether_drain": {"intent_path": str(folder / "drains")},
-        "_aether_host_info": {"data_dir": "/var/lib/aether"},  # a service sees nothing in /tmp
-    }
+def results(hosts, tasks):
+    """Run the tasks, and return the result of each by its name."""
+    registers = {}
+    for number, task in enumerate(tasks):
+        if ROLE_TASKS.isdisjoint(task):
+            registers[task["name"]] = task.setdefault("register", f"result{number}")
+            task["run_once"] = True
+    entries = ", ".join(f"{name!r}: {register}" for name, register in registers.items())
+    file = hosts.folder / "results.json"
+    keep = {"content": f"{{{{ {{{entries}}} | to_json }}}}", "dest": str(file), "mode": "0600"}
     play = {
         "hosts": "aether_nodes",
-        "gather_facts": False,
-        "environment": {"PATH": "%s:%s" % (folder / "bin", os.environ["PATH"])},
-        "module_defaults": {"pragmatica.aether." + name: value for name, value in own.items()},
         "ignore_errors": True,  # to see all that fails at once
-        "tasks": [*wanted, {"ansible.builtin.copy": keep, "run_once": True}],
+        "tasks": [*tasks, {"ansible.builtin.copy": keep, "run_once": True}],
     }
-    (folder / "ansible.cfg").write_text("[defaults]\ninternal_poll_interval = 0.01\n")
-    (folder / "inventory.json").write_text(json.dumps(inventory(cluster, folder)))
-    (folder / "playbook.json").write_text(json.dumps([play]))
-    environment = {
-        "HOME": str(folder),
-        "AETHER_API_KEY": KEY,
-        "ANSIBLE_COLLECTIONS_PATH": str(collections),
-        "ANSIBLE_CONFIG": str(folder / "ansible.cfg"),
-    }
-    done = subprocess.run(
-        [
-            Path(sys.executable).with_name("ansible-playbook"),
-            "-i",
-            "inventory.json",
-            "playbook.json",
-        ],
-        cwd=folder,
-        env=dict(os.environ, **environment),
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-        text=True,
-    )
-    assert done.returncode == 0, done.stdout[-6000:]
-    return json.loads((folder / "results.json").read_text())
+    assert hosts.run([play]).code == 0
+    return json.loads(file.read_text())
