@@ -15,7 +15,6 @@ action_groups:
     - aether_node
     - _aether_plan_info
     - aether_quorum_check
-    - aether_routes
     - aether_settings
     - _aether_slice_jars
     - aether_state

@@ -56,7 +56,6 @@ from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
 from .hosts.former_ports import former_ports, plain_members
 from .hosts.member_hosts import host_of_member
-from .inventory.app_access import allows_open_routes
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
 from .inventory.delegation import inventory_of
 from .inventory.paths import is_in_own_tasks
@@ -89,10 +88,6 @@ class OperationAction(ActionBase):
     def files_to_read(self, arguments: Data) -> list[str]:
         """List the files that the operation reads where it runs."""
         return files_in(arguments)
-
-    def belongs_on(self, via: str, arguments: Data, inventory: Inventory) -> bool:
-        """Tell whether the module has to run on the host that ``aether_via`` names."""
-        return can_only_ask_there(inventory, via, arguments)
 
     def run_on_host(self, host: RemoteHost, arguments: Data) -> Data:
         """Run the module on a host instead of the controller."""
@@ -131,8 +126,6 @@ class OperationAction(ActionBase):
         outcome = self._run_where_it_belongs(operation, arguments, inventory, task_vars)
         outcome = self.finished(outcome, arguments, inventory)
         result.update(outcome)
-        if result.get("not_on_disks"):
-            result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
         return result
 
     def _run_where_it_belongs(
@@ -146,7 +139,7 @@ class OperationAction(ActionBase):
             return self.run_on_host(RemoteHost(self, task_vars), arguments)
         if not via:
             return here()
-        if self.is_sent or self.belongs_on(via, arguments, inventory):
+        if self.is_sent or can_only_ask_there(inventory, via, arguments):
             return there()
         if not all(self._is_here(path) for path in self.files_to_read(arguments)):
             return there()
@@ -174,13 +167,9 @@ class OperationAction(ActionBase):
         elif needs_cluster(operation):
             self.disks = HostDisks(self, inventory)
             members = self._members(inventory, found.get("members"))
-            known = {**members, **known, "retired": inventory.retired()}
+            known = {**members, **known}
         if "command" in spec:
             known["command"] = inventory.command()
-        if "allow_open_routes" in spec:
-            everyone = (inventory.here, *inventory.nodes)
-            usable = (host for host in everyone if not host.wrong("aether_deploy_allow"))
-            known["allow_open_routes"] = any(map(allows_open_routes, usable))
         return {**plain(known), **refusing(self.prepared)(found, inventory)}
 
     def _members(self, inventory: Inventory, wanted: Any) -> Data:

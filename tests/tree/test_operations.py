@@ -27,10 +27,6 @@ def sources():
     }
 
 
-
-
-
-
 def import_cycle(modules):
     """Return the modules of one cycle. Imports for types and inside functions count, too."""
     graph = {module: set() for module in modules}
@@ -51,10 +47,6 @@ def import_cycle(modules):
 def with_line(module, line):
     modules = sources()
     return {**modules, module: f"{modules[module]}\n{line}\n"}
-
-
-
-
 
 
 def test_operations_have_no_import_cycle():

@@ -120,10 +120,9 @@ def test_every_file_has_a_folder():
     assert {path.name for path in ROOT.glob("*.py")} == {"__init__.py", "run_operation.py"}
 
 
-
-
 def test_the_april_builds_are_named_only_where_they_are_refused_uninstalled_or_opened():
-    source = [path for top in ("plugins", "roles", "playbooks") for path in (PROJECT / top).rglob("*")]
+    folders = [PROJECT / name for name in ("plugins", "roles", "playbooks")]
+    source = [path for folder in folders for path in folder.rglob("*")]
     texts = {p: p.read_text("utf-8") for p in source if p.suffix in (".py", ".yml", ".j2", ".md")}
     naming = {path.name for path, text in texts.items() if re.search(r"(?i)april|\balpha\b", text)}
     assert naming == set()

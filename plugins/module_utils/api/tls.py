@@ -20,21 +20,15 @@ from .conversions import conversion_of
 from .endpoints import Endpoint, EndpointTrouble
 from .routing import Way, connect_directly
 
-# A plan must ask every member, so it cannot verify the certificates that it is to replace.
-REPLACE = (
-    "Leave the nodes running. Replace any certificate files on the controller (with"
-    " aether_tls_own_ca, run the playbook authority). Then run rolling_restart with"
-    " -e aether_validate_certs=false"
-)
-EXPIRED = f"its certificate has expired or is not valid yet. Check the clocks. {REPLACE}"
-REFUSED = rf"OpenSSL refuses its certificate: \1. {REPLACE}"
+EXPIRED = "its certificate has expired or is not valid yet. Check the clocks"
+REFUSED = r"OpenSSL refuses its certificate: \1"
 # In braces in the messages.
 OPTIONS = ("ca_path", "client_cert", "client_key", "cluster_secret", "previous_cluster_secret")
 # What a handshake ends with if the node hangs, or closes its port meanwhile.
 UNFINISHED = re.compile(r"timed out|eof occurred|unexpected[ _]eof|has been closed")
 USES_HTTP = (
     "it uses plain HTTP. Write http:// in its endpoint, or set aether_tls: false. To turn TLS on,"
-    " run full_restart, before 1.0.0-rc4 with -e aether_tls_before=false"
+    " run full_restart"
 )
 USES_HTTPS = (
     "it uses HTTPS. Write https:// in its endpoint, or correct aether_tls. To turn TLS off, run"
@@ -63,7 +57,7 @@ MEANINGS = (
     (
         r"alert[ _]certificate[ _]expired",
         "it refuses the client certificate, because that or its authority has expired. Check the"
-        " clocks. Renew {client_cert} (with aether_tls_own_ca, run the playbook authority)",
+        " clocks. Renew {client_cert}",
     ),
     (
         r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|revoked)"

@@ -42,7 +42,6 @@ JAR_SIZE = Limit("a JAR, packed or unpacked", 2 * GIB)
 JAR_DIRECTORY = Limit("the list of files in a JAR", 16 * MIB)
 JAR_MANIFESTS = Limit("the manifests in a JAR", 8 * MIB)
 JAR_MIGRATIONS = Limit("the migrations in a JAR", 64 * MIB)
-# A starting member gets the whole state in one message of 1 MiB at most (docs/product.md 2).
 SETTINGS_SIZE = Limit("the settings that a cluster stores", 512 * KIB)
 SETTINGS = Limit("the number of settings", 1_000, is_size=False)
 CONFIG_SIZE = Limit("the configuration of a node", 512 * KIB)

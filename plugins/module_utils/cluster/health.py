@@ -12,7 +12,7 @@ A single member that names another leader breaks no majority, and is not counted
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Sequence, Set
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple, TypeVar
@@ -54,8 +54,7 @@ class Member(NamedTuple):
 class Health:
     """``ids``: node ids from the inventory, in its order. ``views``: one for each endpoint.
 
-    ``retired``: removed members that stay in every peer list, and so still count for the majority
-    (docs/product.md 2). ``baseline``: ids of the members that were in sync when the operation
+    ``baseline``: ids of the members that were in sync when the operation
     began. ``without``: check that the cluster survives losing these. ``moved``: members that a peer
     list has at a former address, as only the hosts show. ``empty_hosts``: members whose hosts
     answer, and have no node.
@@ -66,18 +65,17 @@ class Health:
 
     ids: tuple[str, ...]
     views: tuple[View, ...]
-    api: str = "v1"
-    retired: tuple[str, ...] = ()
     baseline: Sequence[str] = ()
     without: Sequence[str] = ()
     moved: Sequence[str] = ()
     empty_hosts: Sequence[str] = ()
     presumes: bool = False
+    retired = ()
 
     @property
     def listed(self) -> frozenset[str]:
         """The peer list that every member should have."""
-        return frozenset(self.ids) | frozenset(self.retired)
+        return frozenset(self.ids)
 
     def view(self, node: str) -> View | None:
         """The view of member ``node``, from the endpoint with its name.
@@ -96,10 +94,7 @@ class Health:
 
     @cached_property
     def uptimes(self) -> dict[str, float]:
-        """For each member that answers, the seconds since its start.
-
-        0 if its dialect does not show them.
-        """
+        """For each member that answers, the seconds since its start."""
         return {v.id: float(v.uptime or 0) for v in self.answering}
 
     @property
@@ -109,7 +104,7 @@ class Health:
 
     @cached_property
     def peer_lists(self) -> dict[str, frozenset[str]]:
-        """The peer list of each member that answers. The inventory's, if the API shows none."""
+        """The peer list of each member that answers. The inventory's, before it has formed."""
         return {v.id: v.core_nodes or self.listed for v in self.answering}
 
     @property
@@ -143,20 +138,6 @@ class Health:
         """The same answers, judged as for a report."""
         return replace(self, presumes=True) if self.absent_running else self
 
-    def with_disk_lists(self: Self, lists: Mapping[str, Sequence[str]]) -> Self:
-        """A copy in which views without a peer list get the one from the disk of their host.
-
-        ``lists``: id -> ids, itself included.
-        """
-
-        def with_list(view: View) -> View:
-            peers = () if view.has_lists else lists.get(view.id, ())
-            if not (peers and view.answers):
-                return view
-            return replace(view, core_nodes=frozenset(peers), cluster_size=len(peers))
-
-        return replace(self, views=tuple(map(with_list, self.views)))
-
     # --- who is in sync
 
     @cached_property
@@ -165,10 +146,10 @@ class Health:
 
         It is a view of the largest group with equal evidence and equal lifecycle lists. A group
         that shows state always goes before one that shows nothing, even if that is larger: members
-        that are out of sync all show nothing (docs/product.md 2). Between groups of one size the
+        that are out of sync all show nothing. Between groups of one size the
         longest list wins, for the same reason; then the first member.
         """
-        shown = [view for view in self.answering if view.lifecycle or not view.has_lifecycle]
+        shown = [view for view in self.answering if view.lifecycle]
         groups = [(view.evidence, frozenset(view.lifecycle)) for view in shown]
         weights = [(bool(group[0]), groups.count(group), len(group[1])) for group in groups]
         return shown[weights.index(max(weights))] if shown else None
@@ -177,7 +158,7 @@ class Health:
     def numbers_are_split(self) -> bool:
         """Whether members want other numbers of the same slices, and no majority agrees.
 
-        Writes that cross may leave them so (docs/product.md 6). No member has lost anything then,
+        Writes that cross may leave them so. No member has lost anything then,
         so all count as in sync. The leader's numbers are those that run.
         """
         shown = self.reference.evidence if self.reference else ()
@@ -196,10 +177,6 @@ class Health:
 
     def differences(self, view: View) -> list[str]:
         """In what this view differs from the reference."""
-        if not view.has_lifecycle:  # then the API shows only the node list (docs/product.md 10)
-            peers = view.core_nodes or self.ids  # members outside of it leave
-            missing = {v.id for v in self.answering if v.ready and v.id in peers} - view.peers
-            return sorted(missing - {view.id})
         if self.reference is None:
             return []
         known = [v.id for v in self.answering if v.id in self.reference.lifecycle]
@@ -242,10 +219,9 @@ class Health:
     @cached_property
     def standings(self) -> dict[str, Standing]:
         ready = {view.id for view in self.answering if view.ready}
-        unlisted = len(self.baseline or self.listed)  # if the API shows no peer lists
         found = {}
         for view in self.answering:
-            size = view.cluster_size or (0 if view.has_lists else unlisted)
+            size = view.cluster_size
             seen = view.peers & ready | {view.id}
             found[view.id] = Standing(view.id, seen, size and majority(size))
         return found
@@ -262,19 +238,15 @@ class Health:
                 ready=view.ready,
                 has_quorum=standing._replace(seen=seen).holds_without(set()),
                 has_state=view.id in self.with_state,
-                led=not view.has_leader or view.leader is not None and view.leader == self.leader,
+                led=view.leader is not None and view.leader == self.leader,
                 state=view.lifecycle.get(view.id),
             )
         return members
 
     @cached_property
     def out_of_sync(self) -> tuple[str, ...]:
-        """Members that answer, but are not ready, have no quorum, or lack the cluster's state.
-
-        Empty for an API without lifecycle, which does not show this.
-        """
-        shown = [view.id for view in self.answering if view.has_lifecycle]
-        return tuple(i for i in shown if not self.members[i].in_sync)
+        """Members that answer, but are not ready, have no quorum, or lack the cluster's state."""
+        return tuple(view.id for view in self.answering if not self.members[view.id].in_sync)
 
     @property
     def healthy(self) -> tuple[str, ...]:
@@ -338,7 +310,7 @@ class Health:
 
         The worst losses are those of members in ``able``, or of members that one of them sees. So
         not all combinations are tried. A member that has moved may be connected now, and not after
-        the next restart of another one (docs/product.md 2), so it counts as lost.
+        the next restart of another one, so it counts as lost.
         """
         left = (2 * len(self.able) - self.had - 1) // 2
         spare = [len(s.seen) - s.needed for s in self.able if s.needed > 1]

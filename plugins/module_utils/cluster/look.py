@@ -25,8 +25,8 @@ class Layout(NamedTuple):
 
     ``on_duty``: ids that can take a slice. ``states``: id -> lifecycle state.
     ``hosts``: artifact -> node -> instance.
-    ``targets``, ``minimums``: artifact -> instances; empty if the API does not show them.
-    ``instances``: all of them. With the runbook's API, a node may have several of one slice.
+    ``targets``, ``minimums``: artifact -> instances.
+    ``instances``: all of them.
     """
 
     witness: str
@@ -84,8 +84,8 @@ class Look(Health):
         """The views of the cluster that count, the leader's first.
 
         These members are in sync, have a quorum, and are connected to more than half of such
-        members. A member that is cut off still shows the others for up to two minutes
-        (docs/product.md 3). The others notice sooner.
+        members. A member that is cut off still shows the others for a while.
+        The others notice sooner.
         """
         able = self.views_with_quorum
         found = [v for v in able if 2 * sum(v.id in other.peers for other in able) > len(able)]
@@ -107,8 +107,7 @@ class Look(Health):
         hosts = {a: {i.node: i for i in view.placed.get(a, ())} for a in artifacts}
         silent = {*self.ids} - {v.id for v in self.answering if v.ready}
         on_duty = (view.peers | {view.id}) - silent
-        if view.has_lifecycle:
-            on_duty = frozenset(i for i in on_duty if view.lifecycle.get(i) == ON_DUTY)
+        on_duty = frozenset(i for i in on_duty if view.lifecycle.get(i) == ON_DUTY)
         return Layout(
             view.id, on_duty, view.lifecycle, hosts, view.targets, view.minimums, view.instances
         )

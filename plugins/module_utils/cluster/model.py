@@ -10,8 +10,8 @@ Views are never merged: what one member shows about another proves nothing (docs
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from functools import cached_property
 
 from ..basics.findings import LABEL, Finding, Opening, about
@@ -98,9 +98,9 @@ class View:
     ``node_id``: the id that the endpoint answers (None when it could not be read).
     ``peers``: ids of the members that it is connected to, itself included.
     ``leader``: the id of the leader that it follows, None without one.
-    ``cluster_size``: the number of nodes that it counts its majority from; ``core_nodes``: the ids
-    in its peer list.
-    ``lifecycle``: id -> state, ``lifecycle_at``: id -> since when, in seconds since 1970,
+    ``cluster_size``: the number of nodes that it counts its majority from; ``core_nodes``: the members
+    that have a seat.
+    ``lifecycle``: id -> state,
     ``instances``: every slice instance it knows, ``targets``: artifact -> instances wanted,
     ``loaded``: artifacts that the node itself has loaded, None if it was not asked,
     ``minimums``: artifact -> the smallest number that its blueprint allows, ``blueprints``: their
@@ -108,13 +108,10 @@ class View:
     ``evidence``: sorted pairs (what, value) of state that a member out of sync lacks:
     blueprints, thresholds that differ from the product's defaults, wanted instances. Empty in an
     empty cluster.
-    ``uptime``: seconds since its start; None if its dialect does not show it.
-    ``has_lifecycle``, ``has_leader``, ``has_lists``: what its dialect shows.
-    Without lists, ``cluster_size`` is 0 and ``core_nodes`` empty, unless the peer list on the disk
-    of its host is known.
+    ``uptime``: seconds since its start.
 
-    Where an id lives as long as one process (docs/product-rc4.md 3), all the fields above have the
-    names of members instead, and ``processes`` has the ids.
+    An id lives as long as one process (docs/product-rc4.md 3). So all the fields above have
+    the names of members, and ``processes`` has the ids.
     """
 
     endpoint: str
@@ -127,7 +124,6 @@ class View:
     cluster_size: int = 0
     core_nodes: frozenset[str] = frozenset()
     lifecycle: Mapping[str, str] = field(default_factory=dict)
-    lifecycle_at: Mapping[str, float] = field(default_factory=dict)
     evidence: tuple[tuple[str, str], ...] = ()
     instances: tuple[Instance, ...] = ()
     loaded: frozenset[str] | None = None
@@ -135,9 +131,6 @@ class View:
     minimums: Mapping[str, int] = field(default_factory=dict)
     blueprints: tuple[str, ...] = ()
     uptime: int | None = None
-    has_lifecycle: bool = True
-    has_leader: bool = True
-    has_lists: bool = True
     processes: Processes | None = None
 
     @property
@@ -156,18 +149,3 @@ class View:
     def id(self) -> str:
         """The name for messages: its own id, else the expected one, else its endpoint."""
         return self.node_id or self.name or self.endpoint
-
-
-def without_passive(views: Sequence[View], ids: Sequence[str]) -> list[View]:
-    """The views without connections of passive nodes, such as the product's load balancer: they are
-    no members (docs/product.md 3).
-
-    No lifecycle list and no peer list has them. Every node that runs by mistake is in a lifecycle
-    list.
-    """
-    if not all(v.has_lifecycle for v in views):
-        return list(views)
-    members = frozenset(ids).union(
-        *(v.core_nodes | set(v.lifecycle) | {v.id} for v in views if v.answers)
-    )
-    return [replace(v, peers=v.peers & members) for v in views]

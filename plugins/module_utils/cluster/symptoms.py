@@ -132,12 +132,11 @@ def _of_member(look: Health, view: View) -> Iterator[Finding]:
     if not member.has_state:
         what = shorten(", ".join(look.differences(view)), LONGEST)
         why = "it differs from the others in " + what if what else "no member shows any state"
-        code, words = ("no_state", why) if view.has_lifecycle else ("split_views", what)
-        yield _found(code, node, words)
+        yield _found("no_state", node, why)
         return
     if not member.has_quorum:
         yield _found("no_quorum", node)
-    if view.has_leader and leader is None:
+    if leader is None:
         yield _found("no_leader", node)
     elif leader and leader not in (*look.ids, *look.absent):
         yield _found("foreign", node, leader)

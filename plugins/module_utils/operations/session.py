@@ -11,10 +11,9 @@ does not use Ansible.
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
 from pathlib import Path
 from typing import Any, Callable, NamedTuple
 
@@ -32,7 +31,7 @@ from ..cluster.applications.failures import Event
 from ..cluster.entries import Entries
 from ..cluster.look import Look, separate_clusters
 from ..cluster.members.member_step import Graceful
-from ..cluster.model import ON_DUTY, Trouble, View, without_passive
+from ..cluster.model import Trouble, View
 from ..cluster.symptoms import COMPARISONS
 from ..saving.blueprint_files import noted_ids
 from .disks import Disks
@@ -41,7 +40,7 @@ from .history import History
 SECOND_LOOK = 1.0
 SHORTEST_LOOK = 1.0
 # Options that are not for the client.
-OWN_OPTIONS = {"endpoints", "members", "retired", "api"}
+OWN_OPTIONS = {"endpoints", "members", "api"}
 # Troubles of a node that may have another release: it answers, but not as expected.
 UNEXPECTED = ("not_aether", "unauthorized", "error")
 
@@ -69,11 +68,10 @@ class Session:
     member answers. Otherwise such a node ends the operation. ``presumes``: see Look.
 
     ``sought``: a node that the task names, where neither ``members`` nor the endpoints name any.
-    ``disk_lists``: the peer lists on the hosts' disks, for an API that shows none. ``history``:
+    ``history``:
     what was seen and waited for, where a task returns it. ``hanging``: members that hung when they
     were asked. They are asked last for the next thing. ``places``: the URL at which each member
-    answered last. ``last``: the last look. Questions and writes go to its members. ``owner``: the
-    one object that changes counts and minimums in this task. Its generation builds it.
+    answered last. ``last``: the last look. Questions and writes go to its members.
     """
 
     params: Options
@@ -89,15 +87,12 @@ class Session:
     presumes: bool = False
     sought: str = ""
     demanded: frozenset[str] = frozenset()  # members that must be in sync when another one stops
-    disk_lists: dict[str, list[str]] = field(default_factory=dict)
     history: History | None = None
     hanging: list[str] = field(default_factory=list)
     actions: list[Data] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)  # for the result of the task
     entries: Entries = field(default_factory=Entries)
     places: dict[str, str] = field(default_factory=dict)
-    owner: object = None
-    returning: frozenset[str] = frozenset()  # members that a dry run takes for being on duty
     key_objections: dict[str, str] = field(default_factory=dict)  # by role; empty if the key has it
 
     def __post_init__(self) -> None:
@@ -105,22 +100,20 @@ class Session:
         self.endpoints = parse_endpoints(given("endpoints") or ())
         named = [e.name for e in self.endpoints if e.name]
         self.members: tuple[str, ...] = tuple(given("members") or named)
-        self.retired: tuple[str, ...] = tuple(given("retired") or ())
-        known = [*self.members, *self.retired]
-        if len(set(known)) < len(known) or not set(named) <= set(self.members):
-            text = (
-                "The options do not fit together. Each node is either in 'members' (%s) or in"
-                " 'retired' (%s), once, and 'endpoints' names only members (%s)."
+        if len(set(self.members)) < len(self.members) or not set(named) <= set(self.members):
+            message = (
+                "The options do not fit together. Each node is once in 'members'"
+                f" ({', '.join(self.members)}), and 'endpoints' names only members"
+                f" ({', '.join(named)})."
             )
-            text = text % tuple(", ".join(ids) for ids in (self.members, self.retired, named))
-            raise AetherError("bad_input", text)
+            raise AetherError("bad_input", message)
         self.last = Look(self.members, ())
         names = {*CONNECTION_SPEC, "former_ports", "plain_members"} - OWN_OPTIONS
         options: Data = {n: given(n) for n in names if given(n) not in (None, "")}
         self.client = Client(
             self.endpoints, allow_writes=not self.check_mode, transport=self.transport, **options
         )
-        self.client.names.update(known)
+        self.client.names.update(self.members)
 
     def __enter__(self) -> Session:
         return self
@@ -128,36 +121,9 @@ class Session:
     def __exit__(self, *unused: object) -> None:
         self.client.close()
 
-    def recognise(self) -> Any:
-        return self.generation
-
-    def generation_named(self, name: str) -> Any:
-        return self.generation
-
-    @staticmethod
-    def with_api(name: str) -> Any:
-        from ..generations.session import GENERATION
-
-        return GENERATION
-
-    def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Any:
-        return self.generation
-
-    @cached_property
-    def generation(self) -> Any:
-        return self.with_api("")
-
     @property
     def dialect(self) -> Api:
         return API
-
-    @property
-    def slices(self) -> Any:
-        return self.generation.slices(self)
-
-    @property
-    def slice_rules(self) -> Any:
-        return self.generation.slice_rules(self)
 
     def endpoint_of(self, node: str) -> Endpoint:
         """The endpoint of ``node``, or where it has answered. Raises AetherError without one."""
@@ -168,7 +134,7 @@ class Session:
         raise AetherError("bad_input", text % (node, node))
 
     def ask(self, node: str, question: Question, *more: Any) -> Any:
-        """What one member answers to a function of the dialect. Raises EndpointTrouble.
+        """What one member answers to a function of the API. Raises EndpointTrouble.
 
         A question may need many requests. Together they take no longer than reading a view.
         """
@@ -196,11 +162,6 @@ class Session:
         noted = noted_ids(self.dialect.overrides(client, endpoint))
         return self.dialect.removals(client, endpoint, [*ids, *noted])
 
-    def require(self, is_able: bool, lack: str) -> None:
-        """Raise AetherError (``cannot``) unless the dialect is able. ``lack``: what it lacks."""
-        if not is_able:
-            raise AetherError("cannot", "The API '%s' %s" % (self.dialect.NAME, lack))
-
     def observe(self) -> Look:
         """Ask every endpoint at the same time."""
         self.client.names.add(self.sought)
@@ -225,10 +186,7 @@ class Session:
     def gathered(self, views: Sequence[View]) -> Look:
         """A look with these views, one for each endpoint."""
         ids = self.members or tuple(sorted({self.sought, *(v.node_id or "" for v in views)} - {""}))
-        views = without_passive(self.entries.corrected(views), ids)
-        views = [_with_on_duty(view, self.returning) for view in views]
-        look = Look(ids, tuple(views), self.dialect.NAME, self.retired, presumes=self.presumes)
-        look = look.with_disk_lists(self.disk_lists)
+        look = Look(ids, tuple(self.entries.corrected(views)), presumes=self.presumes)
         if self.history:
             self.history.saw(look)
         self.last = look
@@ -333,11 +291,6 @@ def refuse_out_of_reach(look: Look) -> None:
             " aether_management_from."
         )
         raise AetherError("out_of_reach", text % reasons[0])
-
-
-def _with_on_duty(view: View, members: frozenset[str]) -> View:
-    states = dict.fromkeys(members.intersection(view.lifecycle), ON_DUTY)
-    return replace(view, lifecycle={**view.lifecycle, **states}) if states else view
 
 
 def common_result(

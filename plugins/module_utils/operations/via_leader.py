@@ -139,24 +139,6 @@ def _ask_for_role(session: Session, role: str) -> None:
             return
 
 
-def accepts_writes(session: Session, member: str) -> bool | None:
-    """Whether the cluster accepts a write within about ten seconds. It changes nothing.
-
-    None if that is unknown, because the API key may only read. Raises EndpointTrouble.
-    """
-    request = session.dialect.change_nothing()
-    with session.client.within(requests=1.5):
-        try:
-            session.client.write(session.endpoint_of(member), *request, lambda: False)
-        except EndpointTrouble as error:
-            if error.trouble.kind == "hanging":
-                return False
-            if error.trouble.kind == "unauthorized":
-                return None
-            raise
-    return True
-
-
 def able(session: Session, without: Sequence[str] = ()) -> list[str]:
     """The reliable members, the leader first. Raises AetherError if there is none."""
     found = [i for i in session.last.reliable_ids if i not in without]

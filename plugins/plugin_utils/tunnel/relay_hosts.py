@@ -123,10 +123,10 @@ class RelayHosts:
 
     @cached_property
     def _members(self) -> list[Member]:
-        """Those whose hosts are reached by ssh, also the retired ones."""
+        """Those whose hosts are reached by ssh."""
         inventory = self._inventory
         try:
-            found = [*members_of(inventory.nodes), *inventory.retired_members()]
+            found = members_of(inventory.nodes)
             kinds = [kind_of(variables_to_connect(None, inventory, m["host"])) for m in found]
         except AnsibleError:  # a task with the option endpoints needs no inventory
             return []

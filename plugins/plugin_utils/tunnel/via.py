@@ -9,9 +9,7 @@ Usually only the connections go through it (tunnel/routing.py).
 
 from __future__ import annotations
 
-from typing import Any
-
-from ansible.errors import AnsibleActionFail, AnsibleError
+from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...module_utils.api.client import missing_httpx
@@ -22,8 +20,6 @@ from ..ansible_compat.connections import (
     kind_of,
     variables_to_connect,
 )
-from ..ansible_compat.remote_host import other_host
-from ..hosts.disks import NO_NODE, ask
 from ..inventory.cluster import Inventory
 from ..inventory.variables import as_list
 
@@ -47,18 +43,6 @@ def can_only_ask_there(inventory: Inventory, host: str, arguments: Data) -> bool
     kind = kind_of(variables_to_connect(None, inventory, host))
     uses_proxy = boolean(arguments.get("use_proxy", False), strict=False)
     return kind not in (*SSH, *LOCAL) or uses_proxy or bool(missing_httpx())
-
-
-def has_notes_there(action: Any, inventory: Inventory, host: str, arguments: Data) -> bool:
-    """Whether a drain has left its note on the host. The module has to run there to end it."""
-    variables = variables_to_connect(action, inventory, host)
-    if kind_of(variables) not in SSH:
-        return False
-    try:
-        there = other_host(action, variables, as_root=False)
-        return bool(ask(there, NO_NODE, "has_intents", folder=arguments.get("intent_path")))
-    except (AnsibleError, OSError):  # the task says that itself
-        return False
 
 
 def files_in(arguments: Data) -> list[str]:

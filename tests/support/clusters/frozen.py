@@ -35,8 +35,12 @@ def _world() -> World:
 class Cluster:
     def answer(self, member: str, method: str, path: str) -> tuple[int, Any]:
         """Return the status, and a JSON document or a text."""
+        if path.startswith("/repository/info/org/example/cart/"):
+            return 200, dict(STORED)
         if path.startswith("/repository/info/"):
-            return (200, dict(STORED)) if "/cart/" in path else (404, {"error": "Artifact not found"})
+            return (
+                (200, dict(STORED)) if "/cart/" in path else (404, {"error": "Artifact not found"})
+            )
         if path.startswith("/repository/"):
             return (200, "\0\0\0\0") if method == "GET" else (201, {})
         if method != "GET":

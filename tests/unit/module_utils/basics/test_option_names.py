@@ -39,7 +39,7 @@ UTILS = ROOT / "plugins" / "module_utils"
 PLAYS = {path.stem for path in (ROOT / "playbooks").glob("*.yml")}
 # No user of a play sets these: the play or the inventory does, and in a form that is right.
 OF_THE_PLAY = {
-    *("content", "endpoints", "id", "intents", "members", "name", "phase", "retired", "slices"),
+    *("content", "endpoints", "id", "members", "name", "phase", "slices"),
     *("hold", "state"),
     *("critical", "warning"),  # keys in aether_thresholds
 }
@@ -71,9 +71,8 @@ def operation_of(module):
 
 
 def files_of(module):
-    """Its own, and all that it imports. The generations are chosen when it runs."""
+    """Its own, and all that it imports."""
     waiting = [UTILS / (operation_of(module).__name__.split("utils.")[1].replace(".", "/") + ".py")]
-    waiting += [UTILS / "generations" / "session.py"] if module == "aether_drain" else []
     waiting += [UTILS / "operations" / "session.py"]
     for path in waiting:
         for node in ast.walk(tree_of(path)):

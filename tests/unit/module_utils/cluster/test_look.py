@@ -16,8 +16,6 @@ from support.clusters.builders import cluster, gone, member, stateless
 
 FIVE = ("n1", "n2", "n3", "n4", "n5")
 THREE = FIVE[:3]
-NO_LISTS = {"has_lists": False, "core_nodes": frozenset(), "cluster_size": 0}
-RUNBOOK = {**NO_LISTS, "has_lifecycle": False, "lifecycle": {}, "has_leader": False, "leader": None}
 
 
 def look_at(ids=THREE, **differences):
@@ -41,12 +39,6 @@ def test_a_single_node_has_a_quorum_only_with_a_list_of_one(needed, holds):
 
 def test_an_unknown_uptime_is_zero():
     assert look_at(n2={"uptime": 7}).uptimes == {"n1": 0, "n2": 7, "n3": 0}
-
-
-def test_only_an_answer_without_a_peer_list_gets_that_of_the_disk():
-    look = look_at(FIVE[:4], n2=NO_LISTS, n3=replace(gone("n3"), **NO_LISTS), n4=NO_LISTS)
-    completed = look.with_disk_lists(dict.fromkeys(THREE, FIVE))
-    assert [view.cluster_size for view in completed.views] == [4, 5, 0, 0]
 
 
 @pytest.mark.parametrize(
@@ -153,19 +145,5 @@ def test_members_that_show_nothing_never_outvote_one_with_the_state():
     assert empty.with_state == ("n2",)
 
 
-def test_without_peer_lists_the_baseline_or_the_inventory_sets_the_quorum():
-    look = look_at(FIVE, **dict.fromkeys(FIVE, RUNBOOK))
-    assert (look.healthy, look.peer_lists["n1"]) == (FIVE, set(FIVE))
-    assert look.standings["n1"].needed == 3
-    assert replace(look, baseline=THREE).standings["n1"].needed == 2
-
-
 def test_a_member_that_should_show_its_list_and_does_not_has_no_quorum():
     assert not look_at(n3={"cluster_size": 0}).members["n3"].has_quorum
-
-
-@pytest.mark.parametrize(("listed", "missing"), [((), ["n2", "n4"]), (THREE, ["n2"])])
-def test_without_a_lifecycle_a_member_must_see_its_ready_peers(listed, missing):
-    alone = {**RUNBOOK, **seeing(), "core_nodes": frozenset(listed)}
-    look = look_at(FIVE[:4], n1=alone, n2=RUNBOOK, n3={**RUNBOOK, "ready": False}, n4=RUNBOOK)
-    assert look.differences(look.view("n1")) == missing

@@ -396,23 +396,6 @@ def test_with_equal_lists_the_majority_is_the_textbooks(size):
         assert cluster(*views).holds("majority") == (running > size / 2)
 
 
-# --- nodes that were removed and stay in the peer lists -------------------------------------------
-
-
-def four_of_five(retired=("n5",), up=FIVE[:4]):
-    """Members that run with a peer list of five and see those that are up."""
-    views = [member(i, up, core_nodes=frozenset(FIVE), cluster_size=5) for i in up]
-    views += [gone(i) for i in FIVE[:4] if i not in up]
-    return replace(cluster(*views), retired=tuple(retired))
-
-
-def test_a_retired_node_is_not_missed_and_counts_for_the_majority():
-    verdict = four_of_five()
-    assert verdict.holds("complete") and verdict.needed == 3 and verdict.can_lose == 1
-    assert not four_of_five(retired=()).holds("complete")
-    assert four_of_five(up=FIVE[:3]).can_lose == 0
-
-
 # --- two nodes with one id ------------------------------------------------------------------------
 
 

@@ -71,6 +71,8 @@ def test_deploy_names_only_the_inventory_if_that_lacks_the_leader(tmp_path):
         cluster.start_all()
         three = LocalDisks(tmp_path, cluster.ids[1:4])
         options = {"endpoints": cluster.endpoint_list()[1:4], "src": str(tmp_path / "shop.toml")}
-        with pytest.raises(AetherError, match="made. The inventory lacks n1-1, n5-1, and may") as error:
+        with pytest.raises(
+            AetherError, match="made. The inventory lacks n1-1, n5-1, and may"
+        ) as error:
             run(deploy, cluster, three, cluster_secret=SECRET, check_mode=True, **options)
     assert [refusal["code"] for refusal in error.value.data["refusals"]] == ["not_in_inventory"]
