@@ -2,15 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The cluster's lock is returned however a play ends. On a simulated cluster, without hosts."""
+"""However a run ends, it releases the lock, and no task of it goes on. Without sandbox hosts."""
 
 from __future__ import annotations
 
 import json
+import os
 import signal
+import time
+import uuid
+from contextlib import suppress
+from pathlib import Path
 
 import pytest
-from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 from support.plays.controllers import NEWEST, OLDEST, Controller
 
 # A callback plugin. It presses Ctrl-C while two hosts have their workers, and the third has none.
@@ -31,12 +36,17 @@ class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
     WorkerProcess.__init__ = interrupted
 """
+# It says a line of progress, and then waits for a node that never goes.
+WAITING = {
+    "pragmatica.aether.aether_node": {"name": "n3", "state": "absent", "timeout": 300},
+    "run_once": True,
+}
 
 
 @pytest.fixture(scope="module")
 def cluster():
-    with SimCluster(3) as made:
-        made.start_all()
+    with Cluster() as made:
+        made.form(3)
         yield made
 
 
@@ -61,23 +71,61 @@ def test_a_skipped_renewal_does_not_leave_the_lock_behind(controller):
     assert controller.locks == []
 
 
+@pytest.fixture
+def processes(monkeypatch):
+    """Lists the processes that this test has started, also those that have lost their parent."""
+    mark = uuid.uuid4().hex
+    monkeypatch.setenv("AETHER_TEST_MARK", mark)
+
+    def marked():
+        found = {}
+        for folder in Path("/proc").glob("[0-9]*"):
+            with suppress(OSError):
+                if mark.encode() in (folder / "environ").read_bytes():
+                    found[int(folder.name)] = (folder / "cmdline").read_text()
+        return found
+
+    yield marked
+    for process in marked():
+        with suppress(OSError):
+            os.kill(process, signal.SIGKILL)
+
+
+def soon(condition, seconds=10.0):
+    deadline = time.monotonic() + seconds
+    while not condition() and time.monotonic() < deadline:
+        time.sleep(0.1)
+    return condition()
+
+
 @pytest.mark.parametrize(
-    "version, stop",
+    ("version", "send", "stop"),
     [
-        (OLDEST, signal.SIGTERM),
-        (NEWEST, signal.SIGINT),
-        pytest.param(OLDEST, signal.SIGINT, marks=pytest.mark.slow),
-        pytest.param(NEWEST, signal.SIGTERM, marks=pytest.mark.slow),
+        (OLDEST, os.kill, signal.SIGTERM),
+        (OLDEST, os.killpg, signal.SIGQUIT),
+        (OLDEST, os.kill, signal.SIGKILL),
+        (NEWEST, os.killpg, signal.SIGINT),
+        (NEWEST, os.kill, signal.SIGHUP),
+        (NEWEST, os.killpg, signal.SIGKILL),
     ],
+    ids=lambda value: getattr(value, "name", None),
 )
-def test_an_interrupted_play_returns_the_lock(controller, version, stop):
-    process = controller.start(version, controller.change(command="sleep 20"))
-    assert any("TASK [Change the cluster]" in line for line in process.stdout)
-    assert len(controller.locks) == 3
-    process.send_signal(stop)
-    output = process.communicate()[0]
-    assert process.returncode == 99 and "User interrupted execution" in output, output
-    assert controller.locks == []
+def test_no_task_outlives_its_run(controller, processes, version, send, stop):
+    process = controller.start(version, controller.change(**WAITING))
+    assert any("Waiting for" in line for line in process.stdout)
+    assert len(processes()) > 1 and len(controller.locks) == 3
+    send(process.pid, stop)
+    process.wait(60)
+    assert soon(lambda: not processes()), processes()
+    assert len(controller.locks) == (3 if stop == signal.SIGKILL else 0)
+
+
+def test_the_task_of_another_collection_ends_too(controller, processes):
+    process = controller.start(NEWEST, controller.change(command="sleep 300", run_once=True))
+    assert soon(lambda: any(line.endswith("sleep\x00300\0") for line in processes().values()), 120)
+    process.kill()
+    process.wait()
+    assert soon(lambda: not processes()), processes()
 
 
 def test_ctrl_c_between_two_workers_returns_the_lock(controller):

@@ -103,29 +103,3 @@ class Requests:
         answer = send(destination, "GET", path)
         if not answer.is_success:
             self.failures.append(f"{clock} {answer.server or '-'} {path} {answer}")
-
-
-class Repeated:
-    """Calls ``once()`` every ``every`` seconds in the background while a ``with`` block runs."""
-
-    def __init__(self, members: Sequence[str], every: float):
-        self.members, self.every = list(members), every
-        self._end = threading.Event()
-        self._thread = threading.Thread(target=self._repeat, daemon=True)
-
-    def __enter__(self):
-        self._thread.start()
-        return self
-
-    def __exit__(self, *unused: object) -> None:
-        self._end.set()
-        self._thread.join()
-
-    def _repeat(self) -> None:
-        due = time.monotonic()
-        while not self._end.wait(max(0.0, due - time.monotonic())):
-            self.once()
-            due = max(due + self.every, time.monotonic())
-
-    def once(self) -> None:
-        raise NotImplementedError

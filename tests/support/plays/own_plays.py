@@ -12,6 +12,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from simrc4.world import SECRET
+
 ROOT = Path(__file__).resolve().parents[3]
 # tests/ecosystem/test_cores.py names that of another ansible-core.
 PLAYBOOK = os.environ.get("AETHER_TEST_PLAYBOOK") or Path(sys.executable).with_name(
@@ -30,12 +32,13 @@ def group_of(cluster, name, prefix="host-"):
         prefix + node: dict(
             NOWHERE,
             aether_node_id=node,
-            aether_cluster_port=cluster.ports[node][0],
-            aether_management_port=cluster.ports[node][1],
+            aether_cluster_port=cluster.ports(node)[1],
+            aether_management_port=cluster.ports(node)[2],
         )
-        for node in cluster.ids
+        for node in cluster.running
     }
-    return {"hosts": hosts, "vars": {"aether_group": name}}
+    shared = {"aether_group": name, "aether_cluster_secret": SECRET, "aether_tls": False}
+    return {"hosts": hosts, "vars": shared}
 
 
 class Play:
