@@ -65,16 +65,6 @@ def as_written(overrides: Mapping[str, str | None], identity: str) -> dict[str, 
     return {entry.artifact: entry for entry in file.slices} if file else {}
 
 
-def held_slices(overrides: Mapping[str, str | None]) -> dict[str, int]:
-    """Find the slices whose minimum the collection has raised, each with its blueprint's own."""
-    return {
-        artifact: entry.own_minimum
-        for identity in noted_ids(overrides)
-        for artifact, entry in as_written(overrides, identity).items()
-        if entry.is_held
-    }
-
-
 def after_rollbacks(
     overrides: Mapping[str, str | None], documents: Iterable[Document]
 ) -> dict[str, str | None]:

@@ -38,6 +38,8 @@ def fill(cluster, seed: int) -> str:
     """Give a simulated cluster a state of such text. Returns the file of its blueprint."""
     chance = random.Random(seed)
     pairs = [(any_text(chance), any_text(chance)) for _ in range(12)]
+    # A name that begins with node/ID/ counts as the override of one node, which is not restored.
+    pairs = [(name.removeprefix("node/"), value) for name, value in pairs]
     pairs += [("all", "".join(PIECES)), ("".join(PIECES), "all"), ("a", KEY)]
     for name, value in pairs:
         write(cluster, "/config", {"key": name, "value": value})

@@ -28,7 +28,7 @@ from unittest import mock
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import (
     DEFAULT_THRESHOLDS,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (  # noqa: E501
     DELETED,
     FAILED,
     Event,

@@ -468,7 +468,7 @@ class Restore:
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
         plan = self.expected(self.session.last)
         self.lacking = [] if self.waited.met else lacking(self.session.last, plan)
-        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted, {})
+        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted)
         if not (self.waited.met or is_enough):
             left = self.lacking
             text = (

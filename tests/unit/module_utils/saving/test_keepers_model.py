@@ -33,6 +33,7 @@ def by_uptimes(confirmed, uptimes, now, _runs=None, _me=""):
 RAN_ON = keeping.ran_on
 
 
+@pytest.mark.lengthy
 def test_what_was_confirmed_is_there_after_every_power_cut():
     assert keepers_model.first_failure(SEQUENCES) == ""
 

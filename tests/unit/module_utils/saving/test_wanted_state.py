@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (  # noqa: E501
     APPLIED,
     DELETED,
     FAILED,

@@ -18,7 +18,6 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import state
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 from support.clusters.builders import cluster, gone
-from support.files.large_inputs import sparse
 from support.files.saved_states import SILENT, THREE, hosts_with, state
 
 STORED = Path(__file__).parents[3] / "stored/latest/keeper"
@@ -276,7 +275,8 @@ def test_restore_state_takes_the_state_that_is_named():
 
 
 def test_a_state_on_the_controller_is_refused_before_the_lock_is_taken(tmp_path):
-    sparse(tmp_path / "manifest.json", STATE_FILE.most + 1)
+    with (tmp_path / "manifest.json").open("wb") as file:
+        file.truncate(STATE_FILE.most + 1)
     named = {"aether_state_path": str(tmp_path)}
     with pytest.raises(AetherError, match=STATE_FILE.exceeded):
         state_choice.on_request(hosts_with(**ONE_COPY), None, named)

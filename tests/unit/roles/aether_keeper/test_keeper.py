@@ -93,6 +93,7 @@ def test_each_change_is_saved_on_every_host_and_comes_back_after_a_power_cut(hos
     assert hosts.saved("n1") == before and whole(cluster, "n2") == shown
 
 
+@pytest.mark.lengthy
 def test_only_the_leaders_keeper_sends_the_state_to_another_site(hosts):
     site = hosts.keepers["n1"].other_site
     (hosts.folder / "site").mkdir()
@@ -136,6 +137,7 @@ def test_a_full_disk_and_a_damaged_copy_cost_one_host_its_copy_and_nobody_else(
     assert cluster.get("n1", "/logging/levels") == {"org.example": "DEBUG"}
 
 
+@pytest.mark.lengthy
 def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monkeypatch):
     """It is about to restore the state."""
     keeper, real = hosts.keepers["n1"], hosts.keepers["n1"].round
@@ -162,6 +164,7 @@ def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monke
     assert round_of(OSError(28, "No space left on device"))
 
 
+@pytest.mark.lengthy
 def test_a_cluster_that_was_emptied_on_purpose_stays_empty(hosts):
     cluster = hosts.cluster
     write(cluster, "/blueprints/" + SHOP, method="DELETE")
@@ -224,6 +227,7 @@ def test_nothing_is_put_back_while_a_play_changes_the_cluster(hosts):
     assert hosts.cluster.blueprints() == [SHOP]
 
 
+@pytest.mark.lengthy
 def test_the_keeper_looks_at_the_members_as_soon_as_a_play_has_ended(hosts, monkeypatch):
     hosts.settle()
     keeper, looks = hosts.keepers["n1"], []

@@ -71,10 +71,11 @@ def test_stored_states_have_the_same_checksums_in_both_releases(program, earlier
 def mixed(program, earlier_files, tmp_path, monkeypatch):
     """Hosts whose keepers of 0.14.0 have saved VALUE. ``update`` gives some the present one."""
     shorten_waits(monkeypatch)
+    unused = str(tmp_path / "unused")  # only those keepers have these settings
     present_keepers = sys.modules["aether.saving.keepers"]
     with keeper_program(earlier_files, lay_out=lambda *_: None) as earlier:
         shorten_waits(monkeypatch)
-        hosts = Hosts(earlier, tmp_path)
+        hosts = Hosts(earlier, tmp_path, data=unused, start_environment=unused)
         keepers_of = sys.modules["aether.saving.keepers"].keepers_of
         monkeypatch.setattr(present_keepers, "keepers_of", keepers_of)
         with hosts:

@@ -13,6 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Report
 
 
+@pytest.mark.lengthy
 def test_a_keeper_whose_members_answer_under_other_ids_restores_nothing(hosts):
     first, second, third = hosts.cluster.endpoint_list()
     hosts.endpoints = [first, second.replace("n2=", "n3="), third.replace("n3=", "n2=")]

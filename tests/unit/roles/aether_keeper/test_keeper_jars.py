@@ -67,6 +67,7 @@ def test_the_memory_of_a_keeper_does_not_grow_with_the_jars(tmp_path, monkeypatc
     assert peak < size / 2
 
 
+@pytest.mark.lengthy
 def test_a_renewed_keeper_adds_the_jars_that_its_state_lacks(tmp_path, monkeypatch):
     (tmp_path / "program").mkdir()
     with keeper_program(tmp_path / "program") as program:

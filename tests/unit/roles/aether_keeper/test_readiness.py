@@ -15,7 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
 )
 from client import failure
-from support.clusters.rc4_members import FiveMembers
+from support.clusters.rc4_members import CART, FiveMembers, blueprint_text
 from support.files.stored_states import members
 from support.hosts.keeper_hosts import Hosts, keeper_program
 
@@ -77,10 +77,13 @@ def test_the_others_stay_ready_without_their_leader(hosts):
 @pytest.mark.lengthy
 def test_a_member_without_the_routes_of_the_others_goes_out(program, tmp_path, monkeypatch):
     monkeypatch.setattr("keeper.readiness.CACHED_FOR", 0.0)
-    with Hosts(program, tmp_path, FiveMembers(tmp_path)) as hosts:
+    with Hosts(program, tmp_path, FiveMembers(tmp_path, artifacts="org.example")) as hosts:
         cluster = hosts.cluster
+        for name in ("mail", "tax"):  # so that the leader gets no cart
+            cluster.apply(blueprint_text(f"{name}-app", **{name: 3}))
         cluster.task(deploy, **cluster.build("1.0.0"))
-        idle = next(node for node in cluster.ids if not cluster.running[node].loaded)
+        idle = "n5"
+        assert not any(CART in cluster.running[node].loaded for node in ("n1", idle))
         assert why_not(hosts, idle) == ""
         cluster.switch(idle, forgets_routes=True)
         assert "no routes" in why_not(hosts, idle)

@@ -73,6 +73,7 @@ def test_a_playbook_restores_one_blueprint_after_the_other(hosts):
     assert not any(reasons(hosts))
 
 
+@pytest.mark.lengthy
 def test_a_slice_that_never_starts_keeps_the_others_out_only_for_a_while(hosts, monkeypatch):
     hosts.restart_cluster()
     assert all_wait(hosts)
@@ -97,6 +98,7 @@ def test_a_host_without_the_state_waits_too(hosts):
     assert all_wait(hosts)
 
 
+@pytest.mark.lengthy
 def test_restarts_of_a_keeper_or_of_one_node_take_nobody_out(hosts):
     hosts.cluster.switch_all(slice_delay=NEVER)
     apply(hosts, MAIL)

@@ -92,6 +92,7 @@ def reachable(commands):
     return states
 
 
+@pytest.mark.lengthy
 def test_one_whole_side_serves_after_any_commands_failures_and_interruptions():
     requests = [Request(), Request(keep_source=True), ROLLBACK, Request(rollback=True)]
     states = reachable([(target, request) for target in OTHER for request in requests])

@@ -64,6 +64,7 @@ def lost(cluster, disks):
 
 
 @pytest.mark.parametrize("has_disks", [True, False])
+@pytest.mark.lengthy
 def test_a_lost_consumer_is_named_until_the_advice_is_followed(tmp_path, has_disks):
     with FiveMembers(tmp_path).start_all() as cluster:
         disks = cluster.hosts if has_disks else None
@@ -78,6 +79,7 @@ def test_a_lost_consumer_is_named_until_the_advice_is_followed(tmp_path, has_dis
         assert lost(cluster, disks) == ({}, [])
 
 
+@pytest.mark.lengthy
 def test_a_release_without_the_lists_loses_nothing_and_that_is_said(tmp_path):
     with FiveMembers(tmp_path, lists_handlers=False).start_all() as cluster:
         release(cluster)
@@ -133,6 +135,7 @@ def test_a_pause_outlasts_a_full_restart(tmp_path):
         assert not cluster.task(state, path=after)["changed"]
 
 
+@pytest.mark.lengthy
 def test_without_the_list_nothing_fails_and_each_step_says_so(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         release(cluster)
@@ -178,6 +181,7 @@ def test_a_standby_resumes_only_what_it_has_paused_and_is_no_part_of_the_state(t
         assert "aether-standby-tasks" not in cluster.get("n1", "/config/overrides")
 
 
+@pytest.mark.lengthy
 def test_a_new_version_on_the_target_gets_the_pauses_of_the_source(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         release(cluster)
@@ -192,6 +196,7 @@ def test_a_new_version_on_the_target_gets_the_pauses_of_the_source(tmp_path):
         assert paused(cluster) == ["bill"]
 
 
+@pytest.mark.lengthy
 def test_what_a_target_has_from_its_own_backup_is_refused_or_removed(tmp_path, monkeypatch):
     """The simulated node has no backup. So one cluster is the source, and later the target."""
     monkeypatch.setattr(copy, "EQUAL_WITHIN", 0.0)

@@ -59,7 +59,7 @@ def upload(cluster, artifact):
 @pytest.fixture
 def full(tmp_path):
     """A cluster with something of everything. Its blueprint has 4 carts, and 3 are wanted."""
-    with members(tmp_path).start_all() as cluster:
+    with members(tmp_path, '"builtin"').start_all() as cluster:
         upload(cluster, GREETER)
         write(cluster, "/blueprints", blueprint_text(SHOP, CART, 4))
         write(cluster, "/blueprints", blueprint_text(APP, GREETER))
@@ -229,7 +229,9 @@ def test_without_a_majority_for_a_count_the_leaders_is_saved(full, monkeypatch, 
 
     def differing(client, endpoint):
         view = read_view(client, endpoint)
-        return replace(view, targets={**view.targets, CART: counts[endpoint.name]})
+        count = counts[endpoint.name]
+        evidence = tuple((what, str(count) if CART in what else n) for what, n in view.evidence)
+        return replace(view, targets={**view.targets, CART: count}, evidence=evidence)
 
     monkeypatch.setitem(vars(API), "read_view", differing)
     done = save(full)

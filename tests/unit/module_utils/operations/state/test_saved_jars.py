@@ -46,7 +46,7 @@ def release(cluster, jar):
 
 
 def save(cluster, path):
-    return cluster.task(state, state="saved", path=str(path))
+    return cluster.task(state, state="saved", path=str(path), allow=["blueprint"])
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def without_jar(tmp_path, jar):
 
 def test_a_state_without_a_jar_says_so(without_jar, tmp_path):
     assert "into a new directory" in save(without_jar, tmp_path / "saved")["warnings"][0]
-    done = run(state, without_jar, state="saved", path=str(tmp_path / "other"))
+    done = run(state, without_jar, state="saved", path=str(tmp_path / "other"), allow=["blueprint"])
     assert done["missing_jars"] == [GREETER] and "does not reach the disks" in done["warnings"][0]
 
 
@@ -124,7 +124,7 @@ def test_what_deploy_has_released_comes_back_without_the_files(tmp_path):
             cluster.task(deploy, **options)
         given = {"state": "saved", "blueprint_files": [options["src"]]}
         assert cluster.task(state, path=str(tmp_path / "given"), **given)["changed"]
-        save(cluster, path)
+        cluster.task(state, state="saved", path=path)
     with members(tmp_path / "fresh", artifacts="").start_all() as cluster:
         cluster.task(state, path=path)
         assert cluster.active() == {"org.example:cart:1.1.0": 3}

@@ -15,8 +15,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.a
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import threshold
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from simrc4 import api
-from simrc4.answers import Failure
 from support.clusters.fakes import parameters, run
 from support.files.stored_states import members, thresholds
 
@@ -87,14 +85,7 @@ def test_one_is_set_changed_and_removed(three):
 
 
 def test_an_error_after_the_write_is_no_failure(three, monkeypatch):
-    endpoint = api.ENDPOINTS["POST /thresholds"]
-
-    def applies_and_fails(node, request):
-        endpoint.handler(node, request)
-        raise Failure(500, "It is stored nevertheless")
-
-    failing = endpoint._replace(handler=applies_and_fails)
-    monkeypatch.setitem(api.ENDPOINTS, "POST /thresholds", failing)
+    monkeypatch.setitem(three.write_faults, "n1", "error_after")
     assert len(put(three, "a.metric", warning=1, critical=2)["actions"]) == 1
 
 
