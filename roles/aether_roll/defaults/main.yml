@@ -35,7 +35,6 @@ aether_balancer_delay: 4
 aether_balancer_checks: 5
 aether_before_member: ''
 aether_after_member: ''
-aether_drain: auto
 aether_ready_timeout: 120
 aether_purge: false
 # End of the generated part.

@@ -193,14 +193,6 @@ argument_specs:
           A file of tasks on the controller. They run on each host after its member has changed
           successfully, and before it returns to the load balancer. They can use the same variables
           as the tasks of O(aether_before_member).
-      aether_drain:
-        type: str
-        choices: [auto, never, when_possible, always]
-        default: auto
-        description: >-
-          Whether to drain each member before it stops. V(auto) follows O(aether_graceful), and
-          V(never) switches that off. The other two also drain without it. If a drain fails,
-          V(when_possible) goes on without it, and V(always) fails the playbook.
       aether_drain_timeout:
         type: float
         description: >-

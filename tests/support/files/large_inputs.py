@@ -10,10 +10,11 @@ import zipfile
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import limits
 
-from support.clusters.deploying import ROUTES, SHOP
+from support.clusters.rc4_members import SHOP
 from support.files.slice_jars import blueprint_jar, slice_jar
 
 CART = "org.example:cart:1.0.0"
+ROUTES = [("GET", "/cart/count", "public")]
 TEXT = SHOP % ("1.0.0", "1.0.0")
 LONG_TEXT = TEXT + "#" * limits.BLUEPRINT_SIZE.most
 

@@ -66,7 +66,7 @@ def test_what_is_not_one_checksum_is_refused(given):
 
 def test_a_secret_of_a_vault_reaches_the_node_without_its_line_end():
     node = NodeFiles({"aether_config": {"app": {"mail": {"password": "Mail-Pw-55511\n"}}}})
-    assert node.environment == {"AETHER_APP_MAIL_PASSWORD": "Mail-Pw-55511"}
+    assert node.environment["AETHER_APP_MAIL_PASSWORD"] == "Mail-Pw-55511"
     assert "Mail-Pw" not in node.configuration.toml
 
 

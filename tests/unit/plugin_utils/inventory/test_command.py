@@ -29,8 +29,11 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
     options,
 )
 from readme import commands
+from support.hosts.closed_ports import closed_port
 from support.plays.command_inventories import THREE, inventory_of
 from support.plays.own_plays import NOWHERE, command
+
+UNREACHABLE = {**NOWHERE, "ansible_port": closed_port()}
 
 pytestmark = pytest.mark.lengthy
 
@@ -129,7 +132,7 @@ def test_a_command_that_does_what_it_says(line):
         ("uninstall -e aether_purge=true", "no effect on uninstall"),
         ("deploy -e aether_instances=5", "It is for scale_slices"),
         ("scale_slices -e instances=3", "Did you mean aether_instances?"),
-        ("deploy -e aether_migration_version=3", "no effect on deploy"),
+        ("deploy -e aether_migration_retry=database", "no effect on deploy"),
         ("verify -e aether_report_dir=out -e aether_window=22:00-04:00", "no effect on verify"),
         ("site -e user=ann -e environment=staging", "Did you mean aether_user?"),
     ],
@@ -191,7 +194,7 @@ def test_every_play_of_readme_checks_its_command():
     [("rehearse", ["-e", "ansible_limit=n1"], "Use --limit"), ("site", ["--step"], "")],
 )
 def test_a_play_ends_with_the_refusal(tmp_path, play, words, advice):
-    done = command(tmp_path, {"aether_nodes": {"hosts": {"n1": NOWHERE}}}, play, *words)
+    done = command(tmp_path, {"aether_nodes": {"hosts": {"n1": UNREACHABLE}}}, play, *words)
     assert done.returncode == (2 if advice else 5) and advice in done.stdout
 
 

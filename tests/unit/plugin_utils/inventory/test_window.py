@@ -74,7 +74,7 @@ def test_values():
     ],
 )
 def test_steps_that_help_need_no_window(action, new, change, needed):
-    assert needs_window(Step("n1", action, new=new), change) is needed
+    assert needs_window(Step("n1", action, seats=5, new=new), change) is needed
 
 
 # --- the next step of a plan ----------------------------------------------------------------------

@@ -12,10 +12,8 @@ from string import Template
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members import launch_rules
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.launch_rules import (
-    Launch,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
@@ -80,7 +78,7 @@ def start(world, name, variables):
     lines = files["/etc/aether/aether.env"] + files["/etc/aether/secrets.env"]
     environment = environment_of(files["/etc/systemd/system/aether.service"])
     environment.update(word.split("=", 1) for word in shlex.split(lines))
-    world.start(name, command_of(files, Launch(f"{name}-4", ENTRIES)), environment)
+    world.start(name, command_of(files, launch_rules.Launch(f"{name}-4", ENTRIES)), environment)
 
 
 @pytest.mark.parametrize(
@@ -107,7 +105,7 @@ def test_they_form_a_cluster_that_wants_keys_unless_it_is_public(variables, with
 def test_a_joiner_is_absent_from_its_peers_and_its_genesis_voters():
     files = files_of("n3", {}, action="join", seats=5)
     unit = files["/etc/systemd/system/aether.service"]
-    command = command_of(files, Launch("n3-7", ENTRIES[:2]))
+    command = command_of(files, launch_rules.Launch("n3-7", ENTRIES[:2]))
     assert command[-1] == "--peers=" + ",".join(ENTRIES[:2])
     assert "-Daether.cluster.genesis_voters=n1-4,n2-4" in command
     assert [word for word in command if word.startswith("--node-id")] == ["--node-id=n3-7"]
@@ -128,7 +126,7 @@ def test_a_host_knows_its_member_and_the_others(tmp_path):
 
 def test_the_choices_of_the_launcher_are_no_reason_for_a_restart():
     files = files_of("n1", {})
-    command = command_of(files, Launch("n1-9", ENTRIES[1:]))
+    command = command_of(files, launch_rules.Launch("n1-9", ENTRIES[1:]))
     seen = {"command": command, "peers": ENTRIES, "has_launcher": True}
     host = Host.from_data({"seen": seen, "wanted": {"arguments": command_of(files)[1:]}})
     assert not list(comparison.not_applied(host))

@@ -137,7 +137,7 @@ def test_the_jar_that_a_process_has_open_counts_and_not_the_link_it_was_started_
 
 
 def test_the_command_of_a_service_that_ended_is_the_units():
-    shown = "{ path=/usr/bin/java ; argv[]=java -Xmx1g -jar a.jar --port=1 ; ignore_errors=no ; start_time=[n/a] }"
+    shown = "{ path=/usr/bin/java ; argv[]=java -Xmx1g -jar a.jar --port=1 ; ignore_errors=no }"
     assert service.command_of(unit(MainPID="0", ExecStart=shown)) == [
         "java",
         "-Xmx1g",
@@ -151,7 +151,8 @@ def test_the_command_of_a_service_that_ended_is_the_units():
 
 
 def test_secrets_are_known_also_in_a_file_that_is_broken():
-    text = '[app-http.api-keys.sesame-1\nname = "x"\n[app-http.api-keys."sesame-2"]\n[tls]\ncluster_secret = "hush-hush\n'
+    text = '[app-http.api-keys.sesame-1\nname = "x"\n[app-http.api-keys."sesame-2"]\n'
+    text += '[tls]\ncluster_secret = "hush-hush\n'
     environment = {
         "AETHER_API_KEYS": "sesame-3:ops:role:ADMIN;sesame-4:view:role:VIEWER",
         "AETHER_CLUSTER_SECRET": "psst-psst",

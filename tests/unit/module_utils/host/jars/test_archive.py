@@ -10,6 +10,8 @@ import random
 import tracemalloc
 import zipfile
 from contextlib import suppress
+from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
@@ -24,6 +26,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     build,
     deploy,
 )
+from simrc4 import disk
 from support.clusters.rc4_members import SHOP, Members
 from support.files.slice_jars import blueprint_jar, slice_jar
 
@@ -122,11 +125,21 @@ def test_a_version_whose_jar_is_damaged_on_the_hosts_can_be_replaced(cluster, tm
 
 
 @pytest.mark.lengthy
-def test_a_slice_is_replaced_without_being_in_memory(cluster, tmp_path):
+def test_a_slice_is_replaced_without_being_in_memory(cluster, tmp_path, monkeypatch):
+    """The simulated nodes are in this process, so they read the JARs without the filling."""
     size = 32 * 2**20
+    small = {}
+
+    def path_of_node(path):
+        file = Path(path)
+        return SimpleNamespace(read_bytes=lambda: small.get(file.name) or file.read_bytes())
+
+    monkeypatch.setattr(disk, "Path", path_of_node)
     for version in ("1.0.0", "1.1.0"):
         given = cluster.build(version)
-        add(tmp_path / f"cart-{version}.jar", "filling", bytes(size), zipfile.ZIP_STORED)
+        jar = tmp_path / f"cart-{version}.jar"
+        small[jar.name] = jar.read_bytes()
+        add(jar, "filling", bytes(size), zipfile.ZIP_STORED)
         tracemalloc.start()
         try:
             assert "is deployed" in cluster.task(deploy, **given)["msg"]

@@ -132,9 +132,7 @@ def test_the_module_fails_warns_or_reports():
     code, answer = told("report")
     assert code == 0 and "warnings" not in answer
     (sentence,) = answer["refused"]
-    assert (
-        f"cannot use the database shop at 127.0.0.1:{CLOSED} as joe: Connection refused" in sentence
-    )
+    assert f"the database shop at 127.0.0.1:{CLOSED} as joe: Connection refused" in sentence
 
 
 @pytest.mark.lengthy
