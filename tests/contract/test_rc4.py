@@ -123,7 +123,7 @@ def test_a_slow_stop(delay, lasts, code):
 
 def test_switches_come_from_the_jar_then_the_file_then_the_environment(tmp_path):
     file = tmp_path / "switches.json"
-    file.write_text('{"formation": "ok", "time_factor": 0.5, "cpu": 0.3}')
+    file.write_text('{"time_factor": 0.5, "cpu": 0.3}')
     environ = {"AETHER_SIM_SWITCHES": str(file), "AETHER_SIM_CPU": "0.9"}
     switches = load({"time_factor": "0.1", "never_halts": "true"}, environ)
     assert (switches.never_halts, switches.time_factor, switches.cpu) == (True, 0.5, 0.9)

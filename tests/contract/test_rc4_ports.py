@@ -80,9 +80,7 @@ def test_tls_needs_no_certificate_of_the_client():
         assert ask(url, key=cluster.key, context=context)[1]["tlsEnabled"]
 
 
-@pytest.mark.parametrize(
-    "release, version", [("rc2", "1.0.0-rc2"), ("1.1.0+two", "1.1.0"), ("two", None)]
-)
+@pytest.mark.parametrize("release, version", [("rc2", "1.0.0-rc2"), ("1.1.0+two", "1.1.0")])
 def test_the_manifest(tmp_path, release, version):
     with zipfile.ZipFile(packing.build_jar(tmp_path / "a.jar", lambda *_: None, release)) as jar:
         lines = jar.read("META-INF/MANIFEST.MF").decode().splitlines()

@@ -265,7 +265,7 @@ class LocalHosts:
 
     def _start(self, names, founders):
         for name in names:
-            launcher_files.LauncherFiles(str(self[name].path("/opt/aether"))).invite(founders)
+            _launcher_files(self[name]).invite(founders)
             self[name].start()
         nodes = [self.cluster.running[name] for name in names]
         self.cluster.until(lambda: all(n.runtime == "ACTIVE" and n.is_warm() for n in nodes))
@@ -314,9 +314,7 @@ class LocalHosts:
             (adapter.SOURCE, ADAPTER.read_text()),
         ):
             host.write(f"/opt/aether/releases/{release}/{adapter.FOLDER}/{name}", text)
-        launcher_files.LauncherFiles(str(host.path("/opt/aether"))).write_members(
-            map(self._listed, members)
-        )
+        _launcher_files(host).write_members(map(self._listed, members))
         host.path("/opt/aether/current").symlink_to(release_folder)
         for folder in ("/etc/aether", "/var/lib/aether"):
             host.path(folder).mkdir(0o750)
@@ -332,6 +330,10 @@ class LocalHosts:
             elif text := text_of(file):
                 host.write(file["path"], with_lines("", text) if file.get("shared") else text, mode)
         host.is_enabled = True
+
+
+def _launcher_files(host):
+    return launcher_files.LauncherFiles(str(host.path("/opt/aether")))
 
 
 class _Request(socketserver.StreamRequestHandler):
