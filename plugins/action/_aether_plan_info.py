@@ -34,7 +34,7 @@ class ActionModule(HostsAction):
         # A play with roles has no check of the inventory, and a JAR may have been downloaded since.
         if refusal := refusal_of_differences(inventory.nodes):
             raise AnsibleActionFail(refusal)
-        return for_plan(inventory, check=True, change=arguments.get("change", ""))
+        return for_plan(inventory, check=True)
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         prepared = super().prepared(arguments, inventory)

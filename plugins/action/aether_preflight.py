@@ -30,8 +30,6 @@ class ActionModule(HostsAction):
             host["key_warning"] = key_warning
             if host["errors"] or can_be_asked:
                 continue
-            if problem := lockout(
-                inventory, inventory.variables_of(host["host"]), "rc4"
-            ):  # TEMPORARY
+            if problem := lockout(inventory, inventory.variables_of(host["host"])):
                 host["errors"].append(problem)
         return hosts

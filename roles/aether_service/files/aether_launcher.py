@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Starts each process of a member of Aether 1.0.0-rc4 under a fresh id. The node's unit runs it.
+"""Starts each process of a member under a fresh id. The node's unit runs it.
 
     aether_launcher.py prepare NAME    waits until the node may start, and chooses id and peers
     aether_launcher.py watch NAME      ends the node if it gets no seat, or a damaged copy

@@ -30,7 +30,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.identities import (
     identity_of,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 
 from support.plays.rc4_plays import Site
 
@@ -66,7 +65,7 @@ class Machine:
 
 
 class Machines(Site):
-    """``inventory``: the group aether_nodes, by host name. ``outside``: other hosts' machines.
+    """``inventory``: the group aether_nodes, by host name.
 
     The name of a machine is its address in simrc4's World.
     """
@@ -75,12 +74,10 @@ class Machines(Site):
         names = [f"n{number}" for number in range(1, size + 1)]
         self.inventory = {name: Entry(name, name) for name in names}
         self.members = names  # at first
-        self.outside = {}
         self.machines = defaultdict(Machine, {name: Machine(name) for name in names})
         self.interrupted = None  # a command, and how many steps it has made
         self.stopped = set()  # machines on which a play has stopped the node
         self._steps_left = math.inf
-        self._old_machine = None
         super().__init__(size)
         self.play()
         self.touched = []
@@ -144,9 +141,6 @@ class Machines(Site):
     def run(self, command, dry=False):
         playbook, options = self.options_of(command)
         self.release = "b" * 12 if playbook == "upgrade" else "a" * 12
-        self._old_machine = self.outside.get(options.pop("old_host", ""))
-        if self._old_machine:  # as aether_plan/tasks/replace.yml
-            options.update(confirmed_dead=[options["replace"]], to_fence=True)
         if dry:
             self.plan(CHANGES[playbook], check_mode=True, **options)
         else:
@@ -166,16 +160,6 @@ class Machines(Site):
         if not self._steps_left:
             raise Interrupted
         return result
-
-    def status(self):
-        return self.task(info, compare=True, hosts=self.hosts(), keeper_port=0)
-
-    def admit(self, plan):
-        """Also stop the member that is replaced, as playbooks/stop_old_member.yml does."""
-        super().admit(plan)
-        if self._old_machine:
-            self._stop(self.world.unit(self._old_machine))
-            self.world.advance(60)
 
     def plan(self, change="start", **options):
         plan = super().plan(change, **options)

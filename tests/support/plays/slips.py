@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from support.plays.machines import Entry
 
 RUNS, STOPPED, DEAD = "runs", "stopped", "dead"
-WITHOUT_NAMES = ("status", "site", "rolling_restart", "upgrade", "add_node")
+WITHOUT_NAMES = ("site", "rolling_restart", "upgrade", "add_node")
 
 
 def unchanged(plays, concerned):
@@ -81,7 +81,6 @@ class Slip:
     count: int
     state: str
     by_host: bool = False
-    earlier = ""  # see Interruption
 
     def __str__(self):
         name = f"{self.size}-{self.edit.__name__}{self.count}-{self.state}"
@@ -97,17 +96,6 @@ class Slip:
     @property
     def concerned(self):
         return self.members[-self.count :]
-
-    @property
-    def edited(self):
-        """The members whose entries are wrong."""
-        return self.concerned
-
-    @property
-    def is_rare(self):
-        """Whether it combines two edits in a cluster of five."""
-        is_double = (self.edit, self.count) in ((new_address, 2), (new_name_and_address, 1))
-        return is_double and self.size > 3
 
     @property
     def down(self):
@@ -155,12 +143,8 @@ class Interruption(Slip):
         return f"{self.size}-{self.earlier.split()[0]}-{self.steps}_steps-{self.then.__name__}"
 
     @property
-    def edited(self):
-        return ["n5"]
-
-    @property
     def down(self):
-        return [*self.members, *self.edited]  # any of them may be the cause of a refusal
+        return [*self.members, "n5"]  # any of them may be the cause of a refusal
 
     def make(self, plays):
         if self.state == DEAD:
@@ -171,7 +155,7 @@ class Interruption(Slip):
 
     def commands(self):
         if self.then is not unchanged:
-            return ["status", self.earlier]
+            return [self.earlier]
         last_two = f"remove_node -e aether_remove={','.join(sorted(self.members)[-2:])}"
         others = [
             "remove_node -e aether_remove=n2,n3",

@@ -189,10 +189,21 @@ class Planner:
         """Name the hosts, and the members that only the peer lists on them still have."""
         names = with_removed(self.staying, self.want)
         wrong = refusal("member_count", len(self.staying), names)
+        wrong = replace(wrong, remedy=self.way_to_a_good_size())
         listed = {self.seats.name(node_id) for node_id in self.observed.listed_ids}
         if lacking := ", ".join(sorted(set(map(name_in, listed.difference(self.look.ids))))):
             return replace(wrong, problem=f"{wrong.problem} The inventory lacks {lacking}.")
         return wrong
+
+    def way_to_a_good_size(self) -> str:
+        size = len(self.staying)
+        if size > max(SIZES):
+            return "Use fewer and bigger hosts."
+        if not self.want.remove or self.want.change == "full_restart":
+            return f"Add {'two more hosts' if size == 1 else 'one more host'} to aether_nodes."
+        if size > min(SIZES):
+            return "Remove one member more, or one less."
+        return "Keep at least three members. The playbook replace_node gives one another host."
 
     def story(self, steps: Sequence[Step], save: bool) -> tuple[str, ...]:
         if save:

@@ -20,8 +20,8 @@ from aether.api.admin_key import admin_key
 from aether.api.exchange import NoResponse, Outgoing
 from aether.api.standard_http import StandardConnections
 from aether.cluster.members.launch_rules import Report
-from aether.host.installed.booting import ask_at_once
 from aether.host.installed.launcher_files import Listed
+from aether.host.system.threads import ask_at_once
 
 TIMEOUT = 3.0  # seconds for one request
 MOST_CHUNKS = 256  # of an answer, each with up to 64 KB

@@ -5,7 +5,7 @@
 """Gives the refusals of a plan their cause, and the advice that ``status`` has for the members.
 
 No fixed sentence fits every situation. tests/unit/module_utils/operations/members/test_slips.py
-follows the advice in each.
+checks that each statement is true.
 """
 
 from __future__ import annotations

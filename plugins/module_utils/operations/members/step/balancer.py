@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from pathlib import Path
 from urllib.parse import quote
 
@@ -38,8 +38,8 @@ def run(params: Options, session: Session) -> Data:
     if session.check_mode:
         return {"changed": False}
     if params["state"] == "out":
-        place.begin_leaving(params["notes"])
-        place.leave()
+        place.wait_for_other_members()
+        place.leave(params["notes"])
         return {"changed": True}
     changed = place.remove_mark()
     if params["wait"] and params["new"]:
@@ -71,15 +71,6 @@ def last_by_weight(member: str, balancer: str) -> str:
     )
 
 
-@dataclass(frozen=True)
-class Departure:
-    """What was known when the member's health check began to fail."""
-
-    delay_ends: float  # by the monotonic clock
-    has_keeper: bool
-    balancers: list[str]
-
-
 class PlaceInBalancer:
     """The member on the host of the task, as the load balancers see it."""
 
@@ -92,7 +83,6 @@ class PlaceInBalancer:
         # A later task of the run needs to know who has checked, also if the keeper is gone then.
         name = f"balancers-{quote(member, safe='')}.json"
         self._note = Path(session.folder, name) if session.folder else None
-        self._departure: Departure | None = None
 
     def wait_for_other_members(self) -> None:
         """Wait for members that a balancer is about to use again.
@@ -125,27 +115,6 @@ class PlaceInBalancer:
             message = last_by_weight(self._member, balancer.name)
             raise AetherError("last_in_balancer", message, node=self._member)
 
-    def begin_leaving(self, notes: Sequence[Data] = ()) -> None:
-        """Make the health check fail, if the balancers use other members. ``leave`` must follow.
-
-        ``notes``: those of _aether_notes that the same visit writes first.
-        """
-        if self._departure is None:
-            self.wait_for_other_members()
-            self._depart(notes)
-
-    def _depart(self, notes: Sequence[Data] = ()) -> Departure:
-        if self._departure is None:
-            before = self._read_own()
-            self._set_mark(notes)
-            has_health_check = bool(self._settings.keeper_port)
-            delay = self._settings.delay if has_health_check and not self._has_left(before) else 0
-            if delay > 0:
-                self._session.say(f"{self._member} leaves the load balancer.")
-            balancers = list(expected_on(before, self._member))
-            self._departure = Departure(time.monotonic() + delay, bool(before), balancers)
-        return self._departure
-
     def _set_mark(self, notes: Sequence[Data]) -> None:
         """Make the health check fail. A member with a full disk can be removed without that."""
         try:
@@ -155,16 +124,19 @@ class PlaceInBalancer:
                 raise
             self._session.say(f"{error.message}. It stays in the load balancer until it stops.")
 
-    def leave(self) -> None:
-        """Make the health check fail, and wait until the balancers have acted on that."""
-        departure = self._depart()
-        self._departure = None
-        remaining = departure.delay_ends - time.monotonic()
-        if remaining > 0:
-            time.sleep(remaining)
-        if departure.has_keeper:
+    def leave(self, notes: Sequence[Data] = ()) -> None:
+        """Make the health check fail, and wait until the balancers have acted on that.
+
+        ``notes``: those of _aether_notes that the same visit writes first.
+        """
+        before = self._read_own()
+        self._set_mark(notes)
+        if self._settings.keeper_port and self._settings.delay > 0 and not self._has_left(before):
+            self._session.say(f"{self._member} leaves the load balancer.")
+            time.sleep(self._settings.delay)
+        if before:  # its keeper answers
             self._wait_until_out()
-        self._note_balancers(departure.balancers, self._read_own())
+        self._note_balancers(list(expected_on(before, self._member)), self._read_own())
 
     def _has_left(self, records: Records) -> bool:
         """Tell whether the delay is over already, as for a member that is being removed."""

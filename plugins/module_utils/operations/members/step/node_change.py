@@ -101,6 +101,8 @@ class NodeChange:
         is_start = self.state == "started"
         if step.only_resizes or (is_start and self.name in self.observe().seated):
             return f"{self.name} runs."
+        if not step.count and self.state != "stopped":  # a plan has checked them
+            self.provide_jars(self.observe())
         if step.number == 1 and step.action != "form" and not is_start:
             self.process.wait_until_it_may_stop()
         state = "stopped" if self.state == "stopped" else "restarted"

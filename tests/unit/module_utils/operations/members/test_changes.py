@@ -119,6 +119,20 @@ def test_wrong_wishes_are_refused(formed, change, options, code):
     assert codes(failure(formed().plan, change, **options)) == [code]
 
 
+@pytest.mark.parametrize(
+    ("size", "remove", "advice"),
+    [
+        (4, [], "Add one more host"),
+        (5, ["n5"], "Remove one member more"),
+        (3, ["n3"], "Keep at least three"),
+    ],
+)
+def test_a_wrong_size_is_refused_with_the_way_to_a_good_one(size, remove, advice):
+    assert (
+        advice in failure(Site(size).plan, "remove" if remove else "start", remove=remove).message
+    )
+
+
 def test_site_adds_no_member(formed):
     site = formed()
     site.names += ["n4", "n5"]

@@ -8,9 +8,6 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
-    FEWEST_INSTANCES,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.rollback import (
     Former,
     plan_rollback,
@@ -106,7 +103,7 @@ def test_a_count_that_is_capped_while_a_member_is_away_is_saved_as_wanted(tmp_pa
 @pytest.mark.parametrize(("count", "minimum", "wanted"), [(2, 2, 3), (4, 5, 5), (4, 3, 4)])
 def test_no_count_is_lower_than_aether_takes(count, minimum, wanted):
     shown = State((Kept("org.example:shop:1.0.0", (Part(CART, 5, minimum),)),), {CART: count})
-    assert with_lowest_counts(shown, FEWEST_INSTANCES).counts == {CART: wanted}
+    assert with_lowest_counts(shown).counts == {CART: wanted}
 
 
 # --- hosts that do not answer

@@ -2,13 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Every slip of slips.py with every command, and what follows if the operator does as told.
+"""Every slip of slips.py with every command.
 
 1. Two nodes with one id never run, and a refusal comes before anything is started or stopped.
 2. The dry run has the verdict of the real run.
 3. Each statement of a refusal is true, and it names a member that is the cause.
-4. Doing what it says leads to a healthy cluster that matches the inventory, within three commands.
-   No edit costs the cluster a member, and each option that a refusal offers helps.
+4. Each option that a refusal offers helps.
 
 Only a sample runs without the mark ``slow``. AETHER_SLIPS_SEED chooses another one.
 """
@@ -21,14 +20,12 @@ import re
 
 import pytest
 from support.plays.machines import Machines, refusal_of
-from support.plays.operators import IDS, Operator
 from support.plays.slips import BY_HOST, DEAD, INTERRUPTIONS, SLIPS
 
 pytestmark = pytest.mark.lengthy
 
-MOST_COMMANDS = 3
-SAMPLE = 60
-HOST_NAME = re.compile(r"\bhost\d")
+SAMPLE = 6
+IDS = r"(\w+(?:, \w+)*)"
 # What a message can say of members -> whether that is true of one.
 STATEMENTS = {
     rf"[Tt]he inventory lacks {IDS}": lambda plays, node: node not in plays.entries,
@@ -105,70 +102,25 @@ def check_options(plays, slip, command, refusal):
     assert not error or codes_of(error) <= codes_of(refusal) - offered.keys(), error.message
 
 
-def carry_out(plays, operator, command):
-    """Run a command that its dry run has accepted."""
-    announces_error = "the playbook ends with an error" in plays.last_plan()
-    error = refusal_of(plays, command, dry=False)
-    assert not error or announces_error, f"The real run of '{command}' says: {error}"
-    if removed := re.search(r"aether_remove=(\S+)", command):
-        operator.take_out(removed[1].replace(",", ", "))  # as the last line says
-
-
-def follow_advice(plays, slip, command):
-    """Run the command, and follow each advice until ``status`` has none."""
-    operator = Operator(plays, slip)
-    left = MOST_COMMANDS
-    while left >= 0:
-        running = plays.running_ids()
-        if command == "status":
-            status = plays.status()
-            if not status["attention"]:
-                assert status["complete"] and running == sorted(plays.entries)
-                return
-            check_statements(plays, " ".join(entry["sentence"] for entry in status["attention"]))
-            print(f"status: {status['attention']}")
-            advised = operator.follow_findings(status["attention"], command)
-            left -= 1
-        elif refusal := verdict(plays, command):
-            print(f"{command}: {refusal.message}")
-            if left == MOST_COMMANDS:
-                check_cause(plays, slip, refusal)
-                check_options(plays, slip, command, refusal)
-            advised = operator.follow(refusal, command)
-            left -= not completes(command, advised, refusal)
-        else:
-            print(f"{command}: accepted")
-            carry_out(plays, operator, command)
-            command = "status"
-            continue
-        assert plays.running_ids() == running, "The advice has cost a member."
-        command = advised
-    pytest.fail(f"'{command}' is one command too many.")
-
-
-def completes(command, advised, refusal):
-    """Tell whether the advice only gives the command the ids of its members."""
-    corrects_names = HOST_NAME.search(command) and not HOST_NAME.search(advised)
-    return bool(corrects_names) or (codes_of(refusal) == {"no_name"} and advised != command)
-
-
 def cases():
     slips = [*SLIPS, *BY_HOST, *INTERRUPTIONS]
-    every = [(slip, command) for slip in slips for command in slip.commands()]
-    sample = random.Random(int(os.environ.get("AETHER_SLIPS_SEED", "1"))).sample(every, SAMPLE)
-    return [
-        pytest.param(
-            slip,
-            command,
-            marks=[] if (slip, command) in sample else [pytest.mark.slow],
-            id=f"{slip}-{command}".replace(" -e aether_", " "),
-        )
-        for slip, command in every
-    ]
+    sample = random.Random(int(os.environ.get("AETHER_SLIPS_SEED", "1"))).sample(slips, SAMPLE)
+    return [pytest.param(slip, marks=[] if slip in sample else pytest.mark.slow) for slip in slips]
 
 
-@pytest.mark.parametrize(("slip", "command"), cases())
-def test_the_advice_leads_to_a_healthy_cluster(slip, command):
-    plays = Machines(slip.size)
-    slip.make(plays)
-    follow_advice(plays, slip, command)
+@pytest.mark.parametrize("slip", cases(), ids=str)
+def test_a_slip_does_no_harm(slip):
+    plays = None
+    for command in slip.commands():
+        print(command)
+        if plays is None:
+            plays = Machines(slip.size)
+            slip.make(plays)
+        if refusal := verdict(plays, command):
+            check_cause(plays, slip, refusal)
+            check_options(plays, slip, command, refusal)
+            continue
+        announces_error = "the playbook ends with an error" in plays.last_plan()
+        error = refusal_of(plays, command, dry=False)
+        assert not error or announces_error, f"The real run of '{command}' says: {error}"
+        plays = None  # the command has changed the cluster

@@ -29,6 +29,7 @@ def judged(variables, before=None, state=None, **fields):
     """Return code and level of each finding for a host with 8 GB, whose node has ``before``."""
     seen = {
         **as_written("n1", PEERS, before or {}),
+        "active": True,
         "machine": {"memory_mb": 8192},
         "configured_ports": {MANAGEMENT: 8080, APPLICATION: 8070, CLUSTER: 8090, KEEPER: 9186},
         "ports_of_others": {"tcp": [3000, 9186], "udp": [4000]},

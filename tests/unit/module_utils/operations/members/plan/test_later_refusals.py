@@ -15,6 +15,7 @@ from support.hosts.balancer_keepers import OUT, USING, Keepers
 from support.plays.host_variables import inventory
 from support.plays.planning import planned, running_site
 
+SECRET = "a secret that is long enough for a cluster"
 ALONE = replace(USING, state="up", has_whole_weight=True)
 SILENT = replace(USING, silent_for=600.0)
 WATCHING = {"keeper_port": 1, "watches_balancer": True, "keeper_answers_locally": True}
@@ -82,7 +83,10 @@ def test_weights_refuse_a_plan_and_probes_do_not(three, monkeypatch, own, others
     ],
 )
 def test_a_check_of_the_application_that_no_step_can_send(three, variables, named):
-    [host] = for_plan(inventory({"n1": {**variables, "aether__inventory": {}}}), check=True)
+    [host] = for_plan(
+        inventory({"n1": {**variables, "aether__inventory": {}, "aether_cluster_secret": SECRET}}),
+        check=True,
+    )
     problem = {"only": "n1", "check_problem": host["check_problem"]}
     assert named in refusals(three, **problem)["bad_input"]
     assert refusals(three, "start", **problem) == {}

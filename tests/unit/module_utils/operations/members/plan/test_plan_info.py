@@ -17,6 +17,7 @@ from types import SimpleNamespace
 
 import pytest
 from support.clusters.fakes import parameters
+from support.clusters.rc4_members import Members
 from support.plays.planning import codes, host, nodes, planned, running_site
 from support.plays.rc4_plays import Site
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
@@ -298,11 +299,12 @@ def test_a_cluster_without_its_state_is_not_changed_but_by_the_full_restart_that
         ("ADMIN", "ADMIN", []),
     ],
 )
-def test_a_key_that_may_too_little_is_refused_before_anything_is_touched(has, needs, refusals):
+def test_a_key_that_may_too_little_is_refused_before_anything_is_touched(tmp_path, has, needs, refusals):
     key = "the-key-of-the-plays"
-    site = Site()
-    site.world.form(3, toml="", environ={"AETHER_API_KEYS": f"{key}:plays::{has}"})
-    plan = planned(site, "restart", key_role=needs, api_key=key)
+    with Members(tmp_path, toml="") as cluster:
+        cluster.environ = {"AETHER_API_KEYS": f"{key}:plays::{has}"}
+        options = {"key_role": needs, "api_key": key, "cluster_secret": None}
+        plan = cluster.start_all().task(plan_info, change="start", on_refusal="report", **options)["plan"]
     assert codes(plan) == refusals and key not in str(plan)
 
 
@@ -325,8 +327,8 @@ def test_a_replaced_node_that_is_back_at_its_former_address_is_found(three, is_b
             return Site._probe(three, endpoint, *request, **options)
         name = "n3" if is_back else "old"
         answer = Site._probe(three, replace(endpoint, name=name), *request, **options)
-        if isinstance(answer.body, dict) and "uptimeSeconds" in answer.body:
-            answer.body["uptimeSeconds"] += 1000
+        if isinstance(answer.document, dict) and "uptimeSeconds" in answer.document:
+            answer.document["uptimeSeconds"] += 1000
         return answer
 
     hosts = three.hosts()

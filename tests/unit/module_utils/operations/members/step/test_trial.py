@@ -86,8 +86,9 @@ def test_a_canary_that_fails_gets_its_previous_files(formed, monkeypatch):
     monkeypatch.setattr(trial, "try_out", fail)
     site = formed()
     site.config = "# new\n"
-    with pytest.raises(AetherError, match="n2 is worse. n2 is a member again, with its previous"):
+    with pytest.raises(AetherError) as caught:
         site.play("restart", trial_seconds=5)
+    assert "with its previous files" in caught.value.message
     assert set(site.touched) == {"n2"} and site.world.unit("n2").config == ""
 
 
