@@ -73,7 +73,7 @@
 - name: Scale one slice
   pragmatica.aether.aether_blueprint:
     artifact: org.example:invoices:1.0.0
-    instances: 2
+    instances: 3  # the example had 2, which only the April builds allow
 
 - name: Only check a blueprint
   pragmatica.aether.aether_blueprint:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from local_hosts import LocalHosts
-from support.plays.gate_checks import active_instances, artifact, deploy
+from support.plays.gate_checks import deploy
 
 pytestmark = pytest.mark.processes
 HERE = Path(__file__).resolve().parent
@@ -31,12 +31,13 @@ def test_the_three_roles_form_a_cluster(hosts):
 
 
 def test_the_modules_drain_a_member_and_put_it_back(hosts):
+    """Without the variable slice: Aether refuses the two instances of that optional task."""
     hosts.form()
     deploy(hosts, cart=3)
-    run = hosts.run(str(HERE / "readme_modules.yml"), "-e", f"slice={artifact('cart')}")
+    run = hosts.run(str(HERE / "readme_modules.yml"))
     assert (run.code, run.started) == (0, ["n2"])
     assert hosts.cluster.running["n2"].runtime == "ACTIVE"
-    assert active_instances(hosts) == 2
+    assert hosts.cluster.witness.complaints() == []
 
 
 def test_a_handler_restarts_the_members_in_turn(hosts):

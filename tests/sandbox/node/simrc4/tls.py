@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""TLS as docs/product.md 7 has it: each node derives one authority from the cluster's secret, has its own certificate from it, and lets nobody in without one.
+"""Each node derives one CA from the cluster's secret, and its own certificate from that.
 
-Shares nothing with the collection's own reading of that section, so that the two can be held against each other.
+See docs/product-rc4.md 7. This shares no code with the collection, so that tests compare the two.
 """
 
 from __future__ import annotations
@@ -18,25 +18,12 @@ from datetime import datetime, timedelta, timezone
 LIFE = 7.0  # days
 
 
-class Telling(ssl.SSLObject):
-    """Tells a client what is wrong with its certificate: asyncio would hang up with the alert unsent, and sends it when it has to wait once more."""
-
-    told = False
-
-    def do_handshake(self):
-        try:
-            super().do_handshake()
-        except ssl.SSLError as error:
-            if self.told or "CERTIFICATE" not in (error.reason or ""):
-                raise
-            self.told = True
-            raise ssl.SSLWantReadError
 
 
 class Certificate:
-    """Of one node, with the context in which it serves. ``host``: as the node stands in its list of peers. ``root``, ``chain``: PEM, the latter with the key.
+    """Of one node, with the ``context`` in which it serves. ``root``: the CA, as PEM.
 
-    ``days``: until the node's own ends, before now where it is negative.
+    ``host``: as in the node's peer list. ``days``: until it expires; negative if it has.
     """
 
     def __init__(self, secret: str, node_id: str, host: str, days: float = LIFE):
@@ -90,34 +77,13 @@ class Certificate:
             serialization.PrivateFormat.PKCS8,
             serialization.NoEncryption(),
         )
-        self.root, self.chain = root, own + secret_part
-        self.context = self._context(ssl.PROTOCOL_TLS_SERVER)
-        self.context.sslobject_class = Telling
+        self.root = root
+        self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         self.context.minimum_version = ssl.TLSVersion.TLSv1_3
-
-    def as_client(self) -> ssl.SSLContext:
-        """Shows the same certificate when it asks others."""
-        return self._context(ssl.PROTOCOL_TLS_CLIENT)
-
-    def _context(self, role):
-        context = ssl.SSLContext(role)
-        context.verify_mode = ssl.CERT_REQUIRED
-        context.load_verify_locations(cadata=self.root.decode())
         with tempfile.NamedTemporaryFile() as chain:  # of mode 0600, and gone as soon as it is read
-            chain.write(self.chain)
+            chain.write(own + secret_part)
             chain.flush()
-            context.load_cert_chain(chain.name)
-        return context
-
-
-def from_files(authority: str, certificate: str, key: str) -> ssl.SSLContext:
-    """A context that serves with these files and lets in whom the authority has signed; raises OSError, of which ssl.SSLError is one."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.sslobject_class = Telling
-    context.verify_mode = ssl.CERT_REQUIRED
-    context.load_verify_locations(authority)
-    context.load_cert_chain(certificate, key)
-    return context
+            self.context.load_cert_chain(chain.name)
 
 
 def realm(secret: str) -> str:
