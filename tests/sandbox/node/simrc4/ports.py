@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import asyncio
+import ssl
 from collections.abc import Awaitable, Callable
 from functools import partial
 
@@ -24,6 +25,7 @@ async def open_ports(node: Node, bind: str, manage: Handler, serve: Handler) -> 
         host, days = node.address.rpartition(":")[0], node.switches.certificate_days
         node.certificate = Certificate(settings.secret, node.id, host, days)
         context = node.certificate.context
+        context.verify_mode = ssl.CERT_NONE
     try:
         for port, handler in ((settings.management_port, manage), (settings.app_port, serve)):
             if port:

@@ -80,6 +80,8 @@ class Certificate:
         self.root = root
         self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         self.context.minimum_version = ssl.TLSVersion.TLSv1_3
+        self.context.verify_mode = ssl.CERT_REQUIRED  # for tests of clients; a node asks for none
+        self.context.load_verify_locations(cadata=root.decode())
         with tempfile.NamedTemporaryFile() as chain:  # of mode 0600, and gone as soon as it is read
             chain.write(own + secret_part)
             chain.flush()
