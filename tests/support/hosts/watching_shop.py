@@ -39,6 +39,18 @@ class Shop(Cluster):
         response = self.request(next(iter(self.running)), "POST", f"/api/v1{path}", body)
         assert response.status == 200, response.body
 
+    def resize(self, seats):
+        version = self.get(next(iter(self.running)), "/cluster/config")["configVersion"]
+        self.post("/cluster/scale", {"count": seats, "expectedVersion": version})
+
+    def grow(self):
+        """Go from three members to five. Only such a cluster can shrink again."""
+        self.admit("n4", "n5")
+        self.resize(5)
+        for name in ("n4", "n5"):
+            self.start_node(name, f"{name}-1")
+            self.advance(20)
+
     def scale(self, count):
         self.post("/scale", {"artifact": CART, "instances": count})
         self.until(lambda: len(self.serving()) == min(count, len(self.running)))

@@ -158,7 +158,6 @@ class Side:
             views = client.ask_all(ask)
         reports = keepers.result() if keepers else {}
         keepers_word = KeepersWord.of(reports.values())
-        self._learn_names(views)
         asked, look = self._follow_members(views, keepers_word)
         members, leader = look.members, look.leader
         reports = {node: report for node, report in reports.items() if node in members}
@@ -202,16 +201,19 @@ class Side:
             samples += of_copies(findings, heard)
         return Observation(samples, note, look.have)
 
-    def _learn_names(self, views: Sequence[View]) -> None:
-        """Take n4-7 for a process of n4 from now on, also if the configuration lacks n4."""
+    def _learn_names(self, views: Sequence[View]) -> bool:
+        """Take n4-7 for a process of n4 from now on. Tell whether these views lacked a name."""
         for processes in filter(None, (view.processes for view in views)):
             self._names.update(map(name_in, (*processes.live, *processes.voters)))
-        self.session.client.names.update(self._names)
+        new = self._names - self.session.client.names
+        self.session.client.names.update(new)
+        return bool(new)
 
     def _follow_members(self, views: Sequence[View], keepers: KeepersWord) -> tuple[Look, Look]:
         """Find out who the members are now. Returns their own answers, and those with hearsay."""
         roster = self._roster
-        roster.follow(views, keepers)
+        if not self._learn_names(views):  # else the roster would take an id for a member
+            roster.follow(views, keepers)
         self._addresses.follow(views, keepers.endpoints, roster.listed)
         self.session.members = roster.members
         asked = self.session.gathered([view for view in views if view.name in roster.members])

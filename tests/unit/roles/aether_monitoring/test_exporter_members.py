@@ -10,7 +10,7 @@ import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Processes, View
-from support.hosts.scraping import answering_server, asking, scrape
+from support.hosts.scraping import KEY, answering_server, asking, scrape
 from support.hosts.watching_shop import Shop
 
 pytestmark = pytest.mark.lengthy
@@ -33,8 +33,7 @@ class Watched:
         self.cluster.form(3)
         self.cluster.admit(*FIVE)
         if members == FIVE:
-            self.resize(5)
-            self.start("n4", "n5")
+            self.cluster.grow()
         if has_keepers:
             self.keepers_know(members)
         self.run_monitoring(members)
@@ -54,11 +53,6 @@ class Watched:
     def down(self):
         """The members for which AetherMemberDown would be pending."""
         return [node for node, up in self.poll().of_nodes("aether_member_up").items() if not up]
-
-    def resize(self, seats):
-        member = next(iter(self.cluster.running))
-        version = self.cluster.get(member, "/cluster/config")["configVersion"]
-        self.cluster.post("/cluster/scale", {"count": seats, "expectedVersion": version})
 
     def stop(self, *names):
         for name in names:
@@ -103,11 +97,11 @@ def unasked(numbers):
 
 def test_new_members_without_an_address_raise_nothing_until_one_is_lost(watched):
     watched.form(THREE, has_keepers=False)
-    watched.resize(5)
+    watched.cluster.resize(5)
     for name in ("n4", "n5"):
         watched.start(name)
         watched.assert_quiet()
-    numbers = watched.poll()
+    numbers = watched.assert_quiet()
     assert numbers("aether_cluster_members") == 5
     assert numbers("aether_cluster_can_lose_members") == 2
     assert numbers("aether_cluster_data_whole") == 1
@@ -123,7 +117,7 @@ def test_new_members_without_an_address_raise_nothing_until_one_is_lost(watched)
 def test_growth_ends_with_the_addresses_that_the_keepers_know(watched, inventory):
     watched.form(THREE)
     watched.run_monitoring(inventory)
-    watched.resize(5)
+    watched.cluster.resize(5)
     for name in ("n4", "n5"):
         watched.start(name)
         watched.assert_quiet()
@@ -138,8 +132,9 @@ def test_growth_ends_with_the_addresses_that_the_keepers_know(watched, inventory
 def test_new_node_that_is_rolled_back_is_no_lost_member(watched):
     watched.form(THREE)
     watched.keepers_know(THREE, locked=True)
-    watched.resize(5)
+    watched.cluster.resize(5)
     watched.start("n4", "n5")
+    watched.poll()
     watched.assert_quiet()
     watched.stop("n5")
     watched.assert_quiet()
@@ -151,7 +146,7 @@ def test_new_node_that_is_rolled_back_is_no_lost_member(watched):
 
 def test_removal_and_an_inventory_that_still_has_the_members(watched):
     watched.form(FIVE, has_keepers=False)
-    watched.resize(3)
+    watched.cluster.resize(3)
     watched.stop("n4", "n5")
     for numbers in (watched.poll(), watched.run_monitoring(FIVE)):
         assert numbers.of_nodes("aether_member_up") == dict.fromkeys(THREE, 1)
@@ -209,7 +204,8 @@ def test_keepers_tell_the_lock_and_the_cpu_quota(watched):
 def test_member_that_runs_with_a_wrong_list_removes_nobody(watched):
     watched.form(THREE)
     watched.cluster.kill(*THREE)
-    watched.cluster.start_node("n3", "n3-2", {f"{name}-2": name for name in FIVE[2:]})
+    keys = {"AETHER_API_KEYS": KEY}
+    watched.cluster.start_node("n3", "n3-2", {f"{name}-2": name for name in FIVE[2:]}, environ=keys)
     watched.cluster.advance(20)
     assert watched.down() == ["n1", "n2"]
     assert watched.poll()("aether_cluster_quorum") == 0

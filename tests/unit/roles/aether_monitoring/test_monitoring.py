@@ -201,8 +201,9 @@ def test_a_slow_member_counts_as_hanging_after_the_stated_time(exporter, three, 
     probe = client.probe
 
     def slow_on_n2(asking, endpoint, *request, **options):
+        answer = probe(asking, endpoint, *request, **options)
         time.sleep(0.4 if endpoint.name == "n2" else 0)
-        return probe(asking, endpoint, *request, **options)
+        return answer
 
     monkeypatch.setattr(client, "probe", slow_on_n2)
     start = time.monotonic()

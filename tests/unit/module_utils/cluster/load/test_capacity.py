@@ -496,7 +496,8 @@ def planned(cluster, change, new=(), **options):
 
 
 def test_a_plan_that_stops_members_is_refused_where_the_rest_would_be_overloaded():
-    with shop(size=5, cpu=0.5) as cluster:
+    with shop(cpu=0.5) as cluster:
+        cluster.grow()
         capacity = planned(cluster, "restart")["capacity"]
         assert capacity["advice"]["action"] == "hold" and capacity["table"]
         cluster.set(cpu=0.8)

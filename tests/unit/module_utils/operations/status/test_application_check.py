@@ -92,9 +92,10 @@ def test_status_names_the_members_and_their_error_once(cluster):
 
 def test_members_are_named_by_their_ids_although_the_endpoints_have_none(cluster):
     cluster.switch("n3", app_errors="cart")
+    urls = list(map(cluster.url, cluster.ids))
     status = cluster.task(
         info,
-        endpoints=list(map(cluster.url, cluster.ids)),
+        endpoints=urls,
         members=list(cluster.ids),
         check_path="/cart/count",
     )
