@@ -26,7 +26,7 @@ from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPException
 from pathlib import Path
-from typing import Any, Protocol, TypeVar
+from typing import Any, TypeVar
 
 from ..api.loopback import send
 from ..api.redaction import scrubbed
@@ -72,22 +72,6 @@ CONFINED = (
     "KillSignal=SIGKILL",
     "OOMScoreAdjust=1000",  # if memory is short, the kernel ends this node and not the member
 )
-
-
-class Runner(Protocol):
-    """What starts and stops scratch nodes. Scratch describes the methods."""
-
-    def start(self, node: Node) -> None:
-        """Start the node."""
-
-    def stop(self, node: Node, patience: float) -> None:
-        """End the node."""
-
-    def outcome(self, node: Node, deadline: float, settle: float) -> Data:
-        """What has become of its start."""
-
-    def run_command(self, command: Sequence[str]) -> tuple[int, str, str]:
-        """Run a program beside the nodes."""
 
 
 class Scratch:

@@ -38,7 +38,6 @@ NO_REASON_TO_REBUILD = (
     "aether_firewall",
     "aether_management_from",
     "aether_node_id",  # the peers have it
-    "aether_restart_sec",
     "aether_stop_timeout",
     "aether_user_group",
 )

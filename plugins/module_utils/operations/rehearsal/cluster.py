@@ -24,7 +24,7 @@ from ...cluster.members.host import Host
 from ...cluster.members.plan import Observed, Plan, Start, Step, Want
 from ...cluster.members.planner import plan_members
 from ...host.installed.belonging import with_identity
-from ...host.scratch import Node, Runner, last_words
+from ...host.scratch import Node, Scratch, last_words
 from ..members import quorum_check
 from ..members.plan.ordering import PASSING
 from ..members.plan.steps import steps_for
@@ -54,7 +54,7 @@ class ScratchCluster:
 
     def __init__(
         self,
-        runner: Runner,
+        runner: Scratch,
         available: Sequence[Node],
         session: Session,
         secret: str,

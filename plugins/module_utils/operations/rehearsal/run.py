@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from ...api.recording import RecordingClient
 from ...basics.errors import Data, Options
-from ...host.scratch import Runner, url_of
+from ...host.scratch import Scratch, url_of
 from ..session import Session
 from .cluster import ScratchCluster
 from .launcher import joining_step
@@ -18,7 +18,7 @@ from .row_list import ROWS
 from .rows import rehearse
 
 
-def run(params: Options, runner: Runner, folder: str, say: Callable[[str], None]) -> Data:
+def run(params: Options, runner: Scratch, folder: str, say: Callable[[str], None]) -> Data:
     """``params`` and the result are those of _aether_rehearsal.
 
     ``folder``: has the JAR, and gets the saved state. ``say``: gets a line for each step.

@@ -54,7 +54,7 @@ def test_the_file_gets_the_numbers_that_the_cluster_has_by_now():
     text, more = text_of(KEPT), "\n[security]\nword = 1\n"
     scaled = text.replace("instances = 2", "instances = 3")
     assert kept_as(as_note(scaled)) == text
-    assert kept_as(as_note(scaled + more)) == "", "no repair changes such a file"
+    assert kept_as(as_note(scaled + more)) == ""
     lowered = kept_as(as_note(text.replace("minAvailable = 1", "minAvailable = 2") + more))
     assert "minAvailable = 1" in lowered and lowered.endswith(more)
 

@@ -270,10 +270,8 @@ def quick_disks(monkeypatch):
     monkeypatch.setattr(os, "fsync", lambda _descriptor: None)
 
 
-@pytest.mark.parametrize(
-    "lives",
-    [pytest.param(15, marks=pytest.mark.lengthy), pytest.param(1000, marks=pytest.mark.slow)],
-)
+@pytest.mark.lengthy
+@pytest.mark.parametrize("lives", [15, pytest.param(1000, marks=pytest.mark.slow)])
 def test_the_newest_wanted_state_survives(lives):
     series = settings(
         max_examples=int(os.environ.get("AETHER_LIVES", lives)),

@@ -66,8 +66,9 @@ def test_a_saved_state_rebuilds_a_cluster_on_fresh_hosts(tmp_path, jar, before, 
         assert "Every slice is active" in done["msg"]
         assert all(on_disk(cluster, node).is_file() for node in cluster.ids)
         assert ("PUT" in [a["method"] for a in done["actions"]]) == (after == CLUSTER_FIRST)
-        # As a keeper, which uploads nothing that the members read from their disks.
-        assert not run(state, cluster, path=path)["changed"]
+        # A keeper cannot tell where the members look, so it uploads what the repository lacks.
+        again = run(state, cluster, path=path)["actions"]
+        assert [a["method"] for a in again] == ([] if after == CLUSTER_FIRST else ["PUT"])
 
 
 @pytest.fixture
@@ -93,7 +94,7 @@ def test_a_state_without_a_jar_needs_one_host_that_has_it(without_jar, tmp_path,
     path = str(tmp_path / "saved")
     for node in cluster.ids:
         on_disk(cluster, node).unlink()
-    error = cluster.refusal(state, path=path)
+    error = cluster.refusal(state, path=path, may_write=True)  # its probe changes nothing
     assert [refusal["code"] for refusal in error.data["refusals"]] == ["artifact"]
     assert not error.data["result"]["actions"]
     shutil.copy(jar, on_disk(cluster, "n2"))
