@@ -63,7 +63,7 @@ def check_statements(plays, message):
             members = [node for node in ids.split(", ") if re.fullmatch(r"[nx]\d+|web", node)]
             assert all(is_true(plays, node) for node in members), f"False of {ids}: {message}"
     if "no healthy majority" in message:
-        assert 2 * len(plays.running_ids()) <= len(plays.members), f"False: {message}"
+        assert not any(node.can_write() for node in plays.world.running.values()), message
 
 
 def verdict(plays, command):
