@@ -54,7 +54,7 @@ WANTED = (
 )
 
 
-def for_plan(inventory: Inventory, check: bool = False, _shim: str = "") -> list[Data]:
+def for_plan(inventory: Inventory, check: bool = False) -> list[Data]:
     """The option ``hosts``, which cluster/members/host.py reads.
 
     ``seen`` is the result of the visit. ``check``: whether to add ``errors`` and ``wanted``.
