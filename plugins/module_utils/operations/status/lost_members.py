@@ -74,6 +74,8 @@ def _if_it_returns(new: Sequence[str]) -> str:
 
 
 def _successors(dead: Sequence[str], new: Sequence[str]) -> list[str]:
+    if len(dead) == 1 and not new:
+        return [f"To replace {dead[0]}, first add a new host to the inventory."]
     if len(dead) == 1:
         return [f"{', '.join(new)} is new and can replace it, without aether_node_id."]
     pairs = [

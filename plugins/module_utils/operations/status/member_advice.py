@@ -32,7 +32,10 @@ REBOOTED = (
     "The host of %s is up, and its node does not run. It returns by itself within a minute, unless"
     " a playbook has stopped or drained it."
 )
-SILENT = "%s does not answer. Start its host, or run replace_node if that is lost for good."
+SILENT = (
+    "%s does not answer. Start its host. If that is lost for good, put a new host in its place in"
+    " aether_nodes, under another name. Then status prints the command of replace_node."
+)
 OPEN_SEATS = (
     "A growth is unfinished: the cluster is to have %d members, and has %d. Until it ends, a member"
     " that stops cannot return."

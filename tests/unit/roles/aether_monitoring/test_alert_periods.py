@@ -335,7 +335,7 @@ def test_site_from_a_timer_does_not_silence_the_latency_alert(check, locked, fre
 
 
 KEEPER_UP = {node: {"aether_keeper_up": 1} for node in NODES}
-LATE = ["AetherNoMargin", "AetherSlicesMissing"]  # after three and five minutes without a member
+LATE = ["AetherNoMargin"]  # after three minutes without a member
 
 
 @pytest.mark.parametrize(("polls_before", "also"), [(6, []), (16, LATE)], ids=["at once", "late"])
@@ -345,7 +345,9 @@ def test_replacement_raises_only_the_alerts_of_the_dead_member(check, polls_befo
     no_keeper = {'aether_keeper_up node="n3"': 0}
     polls.add(polls_before, silent=["n3"], cluster=no_keeper)
     polls.add(12, silent=["n3"], cluster={**no_keeper, "aether_cluster_locked": 1})
-    polls.add(30, cluster={**no_keeper, "aether_cluster_locked": 1})  # the others restart
+    polls.add(
+        30, cluster={**no_keeper, "aether_cluster_locked": 1}
+    )  # the new host has no keeper yet
     polls.add(2, **KEEPER_UP)
     check(polls, ["AetherMemberDown", *also], ended=True)
 

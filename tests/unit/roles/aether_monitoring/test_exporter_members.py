@@ -85,7 +85,7 @@ class Watched:
 @pytest.fixture
 def watched(exporter):
     with (
-        Shop(streams="entity:orders/8") as cluster,
+        Shop() as cluster,
         answering_server({"cluster": "shop"}) as keepers,
     ):
         yield Watched(exporter, cluster, keepers)
@@ -101,6 +101,8 @@ def test_new_members_without_an_address_raise_nothing_until_one_is_lost(watched)
     for name in ("n4", "n5"):
         watched.start(name)
         watched.assert_quiet()
+    watched.cluster.declare_stream("entity:orders", partitions=8)
+    watched.cluster.advance(20)
     numbers = watched.assert_quiet()
     assert numbers("aether_cluster_members") == 5
     assert numbers("aether_cluster_can_lose_members") == 2

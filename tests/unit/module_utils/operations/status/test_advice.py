@@ -292,6 +292,16 @@ def seat_terminated_and_a_new_host(nodes):
     yield
 
 
+@case("not_replaced")
+def seat_terminated_and_no_new_host_yet(nodes):
+    nodes.site.shut_down("n2")
+    nodes.site.names = ["n1", "n3"]
+    nodes.world.advance(60)
+    yield
+    assert "To replace n2, first add a new host" in nodes.status()[0][0].sentence
+    nodes.site.names.append("n4")
+
+
 @case("not_replaced", size=5)
 def two_seats_terminated_and_a_new_host(nodes):
     nodes.site.shut_down("n4", "n5")
@@ -781,11 +791,8 @@ def drop_in_with_a_variable(nodes):
 
 @case("left_behind")
 def port_changed(nodes):
-    nodes.wanted["ports"] = {
-        "aether_app_http_port": 8070,
-        "aether_keeper_port": 1,
-        "aether_management_port": 8080,
-    }
+    ports = {"app_http": 8070, "management": 8080, "cluster": 8090, "keeper": 9186}
+    nodes.wanted["ports"] = {f"aether_{name}_port": port for name, port in ports.items()}
     yield from on_n2(nodes, configured_ports={"aether_app_http_port": 1})
 
 
@@ -842,13 +849,9 @@ def findings_when(cluster, is_expected):
         time.sleep(0.5)
 
 
-def with_marks(walked):
-    marks = [pytest.mark.lengthy] if walked.on is Applications else []
-    return pytest.param(walked, id=walked.name, marks=marks)
-
-
+@pytest.mark.lengthy
 @pytest.mark.usefixtures("quick_deployments")
-@pytest.mark.parametrize("walked", [with_marks(walked) for walked in case])
+@pytest.mark.parametrize("walked", case, ids=lambda walked: walked.name)
 def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
     with closing(walked.on(tmp_path, monkeypatch, **walked.options)) as cluster:
         cluster.note = Standby(STANDBY if walked.standby else ACTIVE, "green")
