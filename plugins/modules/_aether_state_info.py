@@ -16,7 +16,7 @@ options:
     description: A directory with a saved state, where the task runs, to compare with.
     type: path
   directory:
-    description: A directory with directories of saved states, to list.
+    description: The directory for the saved state of a full restart.
     type: path
   temporary:
     description: For a full restart, return a C(path) that lasts as long as the playbook, instead of one in O(directory).

@@ -12,8 +12,6 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -34,13 +32,6 @@ def load(path: str | Path, form: Any, newest: int) -> Any:
         except RecursionError:
             raise ValueError("its content is nested too deeply") from None
     return check(data, form, newest, "'%s'" % path)
-
-
-def parse_each(texts: Iterable[str]) -> Iterator[Any]:
-    """Yield the data of each JSON text that is not damaged."""
-    for text in texts:
-        with suppress(ValueError, RecursionError):
-            yield json.loads(text)
 
 
 def check(data: Any, form: Any, newest: int, where: str) -> Any:

@@ -49,7 +49,7 @@ class Applications:
         """Raises AetherError (``bad_input``) for a blueprint that cannot be read."""
         yield from self._version.lost_routes()
         yield from unloadable(self._built.values())
-        yield from conflicts(self._version.new, {**self._on_source, **self._built})
+        yield from conflicts(self._version.new, {**self._on_source, **self._built}, others=())
 
     def differences(self) -> Iterator[str]:
         if self.blueprint and self._build is None:

@@ -18,6 +18,7 @@ from pathlib import Path
 from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
 from ...cluster.members.host import read_hosts
+from ...cluster.members.plan import UNFINISHED
 from ...saving import restart_journal, saved
 from ...saving.layout import folder_name
 from ..session import Session
@@ -26,21 +27,13 @@ from .gathered import Gathered
 
 def place(params: Options, session: Session) -> Data:
     """Where it is on the controller, that of an interrupted restart or of a new one."""
-    found, phase, host = saved.listing(params["directory"]), "", ""
     folder = session.folder if params["temporary"] and session.folder else params["directory"]
-    name = f"{folder_name(params['cluster'])}-{stamp()}"
     known = restart_journal.interrupted(read_hosts(params["hosts"]))
-    left = restart_journal.interrupted_here(found, [e.url for e in session.endpoints])
-    if known is not None:
-        (name, host), phase = known, restart_journal.UNFINISHED[0]
-    elif left is not None:
-        folder, name, phase = params["directory"], os.path.basename(left["path"]), left["phase"]
+    name, host = known or (f"{folder_name(params['cluster'])}-{stamp()}", "")
     path = os.path.join(folder, name)
     return {
-        "saved": found,
         "path": path,
-        "phase": phase,
-        "unfinished": path if phase else "",
+        "phase": UNFINISHED[0] if known else "",
         "fetch_from": "" if os.path.isdir(path) else host,
     }
 

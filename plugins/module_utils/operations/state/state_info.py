@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
-from ...saving import restart_journal, saved
+from ...saving import saved
 from ..session import Session
 from . import full_restart
 from .gathered import Gathered, check_source
@@ -33,7 +33,7 @@ def run(params: Options, session: Session) -> Data:
     gathered.find_removed()
     if gathered.unreadable:  # no loss if a disk has it
         gathered.find_jars()
-    result = full_restart.place(params, session) if params["directory"] else {"saved": []}
+    result = full_restart.place(params, session) if params["directory"] else {}
     if before is not None:
         differs = gathered.difference
         newer = [step.why for step in differs.without_pauses().newer]
@@ -41,7 +41,6 @@ def run(params: Options, session: Session) -> Data:
             equal=bool(gathered.told) and not differs.steps(),
             newer=newer,
             difference=differs.sentences(),
-            phase=restart_journal.phase_of(before.path),
         )
         if newer and params["refuse_newer"]:
             text = (

@@ -40,7 +40,6 @@ pytestmark = pytest.mark.usefixtures("quick_retries")
 STATES = sorted(path.parent for path in STORED.glob("*/*/manifest.json"))
 OF_RC4 = [STORED / "0.8.0" / "paused_task", *record.NEWEST.iterdir()]
 OF_APRIL = [path for path in STATES if path not in OF_RC4]
-RELEASES = sorted({path.parent.name for path in STATES})
 FIRST_RELEASE = "d36db00"
 HIDDEN = {"shop.password": "again"}
 SETTINGS = {
@@ -63,16 +62,6 @@ def settings_in(path):
         thresholds = {"cpu.usage": (0.6, 0.8), "heap.usage": (0.7, 0.85)}
         return {"thresholds": thresholds, "levels": {}, "overrides": {}}
     return SETTINGS
-
-
-def own_copy(release, name, folder, cluster):
-    """A copy of a state that was saved at the addresses of this cluster."""
-    path = folder / "states" / name
-    shutil.copytree(STORED / release / name, path)
-    manifest = json.loads((path / "manifest.json").read_text(encoding="utf-8"))
-    manifest["endpoints"] = [cluster.url(node) for node in cluster.ids]
-    (path / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
-    return path
 
 
 @pytest.mark.parametrize("path", STATES, ids=name_of)
@@ -137,26 +126,21 @@ def test_a_state_that_0_15_0_has_saved_on_rc4_restores_whole(tmp_path, name):
         assert {jar.read_bytes() for jar in (tmp_path / "hosts" / node).rglob("*.jar")} == jars
 
 
-@pytest.mark.parametrize("release", RELEASES)
-def test_an_interrupted_full_restart_of_each_release_continues(tmp_path, release):
-    """All nodes are down. The first release has told the hosts nothing, so only its state tells."""
-    is_first, folder = release == FIRST_RELEASE, tmp_path / "controller"
+def test_a_full_restart_that_0_15_0_has_begun_continues(tmp_path):
+    """All nodes are down, and their hosts have the name of the saved state."""
     with Members(tmp_path).start_all() as cluster:
         cluster.kill(*cluster.ids)
-        path = own_copy(release, "full_restart" if is_first else "save_state", tmp_path, cluster)
-        name = "" if is_first else path.name
-        hosts = [host(cluster, node, active=False, full_restart=name) for node in cluster.ids]
-        options = {"hosts": hosts, "state_dir": str(path.parent), "on_refusal": "report"}
+        hosts = [host(cluster, node, active=False, full_restart="s") for node in cluster.ids]
+        options = {"hosts": hosts, "on_refusal": "report"}
         other = run(plan_info, cluster, change="start", **options)["plan"]
         assert [r["code"] for r in other["refusals"]] == ["interrupted"] and other["steps"] == []
 
-        place = {"directory": str(path.parent), "temporary": True, "folder": str(folder)}
-        found = run(state_info, cluster, hosts=hosts, **place)
-        assert found["path"] == found["unfinished"] == str(path if is_first else folder / path.name)
-        assert found["phase"] and found["fetch_from"] == ("" if is_first else "host-n1")
-        resumed = run(plan_info, cluster, change="full_restart", phase=found["phase"], **options)
-    assert [step["action"] for step in resumed["plan"]["steps"]] == ["form"] * 3
-    assert not resumed["plan"]["save"]
+        found = run(state_info, cluster, hosts=hosts, directory=str(tmp_path))
+        assert (found["path"], found["fetch_from"]) == (str(tmp_path / "s"), "host-n1")
+        plan = run(plan_info, cluster, change="full_restart", phase=found["phase"], **options)[
+            "plan"
+        ]
+    assert [step["action"] for step in plan["steps"]] == ["form"] * 3 and not plan["save"]
 
 
 def test_a_paused_task_of_0_8_0_restores(tmp_path, monkeypatch):
