@@ -63,14 +63,6 @@ options:
       - The task reports a slice that has a lower count in RV(attention).
     type: raw
     version_added: 0.10.0
-  moved:
-    description: >-
-      The members for which a plan has found an old address in a peer list. The task does not count
-      on them when it works out how many members the cluster can lose.
-    type: list
-    elements: str
-    default: []
-    version_added: 0.5.0
   check_path:
     description:
       - A path of the application, such as V(/notes/count), that the task asks once with GET on every member in sync.

@@ -86,7 +86,8 @@ def configuration(**changed):
 
 class _Answering(BaseHTTPRequestHandler):
     def do_GET(self):
-        text = json.dumps(self.server.answer).encode()
+        answer = self.server.answer
+        text = json.dumps(answer(self.path) if callable(answer) else answer).encode()
         self.send_response(200 if self.path.startswith(self.server.below) else 404)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
@@ -98,7 +99,7 @@ class _Answering(BaseHTTPRequestHandler):
 
 @contextmanager
 def answering_server(answer, below="/"):
-    """Serve ``answer``. All members have one host, so this can be the keeper of each."""
+    """Serve data, or a function of the path. All members have one host, so also one keeper."""
     with ThreadingHTTPServer(("127.0.0.1", 0), _Answering) as server:
         server.answer = answer
         server.below = below

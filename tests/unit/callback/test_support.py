@@ -21,7 +21,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host import supp
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import support_bundle
 from support.clusters.fakes import host, run
-from simrc4.world import SECRET
 from support.hosts.watching_shop import shop
 from support.plays.own_plays import Play, ROOT, group_of
 
@@ -129,7 +128,7 @@ def test_a_play_that_stops_gathers_a_bundle(tmp_path):
         (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "host-n2", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
         settings = {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".dev" / "collections"), "ANSIBLE_NOCOLOR": "1"}
         done = subprocess.run(
-            [Play.playbook, "-i", "inventory.json", "play.yml", "--tags=part", "-e", json.dumps({"aether_bundle_dir": str(tmp_path / "bundles"), "aether_cluster_name": "shop", "aether_cluster_secret": SECRET})],
+            [Play.playbook, "-i", "inventory.json", "play.yml", "--tags=part", "-e", json.dumps({"aether_bundle_dir": str(tmp_path / "bundles"), "aether_cluster_name": "shop"})],
             cwd=tmp_path, env=dict(os.environ, **settings), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
         )
     said = done.stdout

@@ -42,7 +42,7 @@ from .lost_members import outdated_line
 DEFAULT = ["members", "lifecycle", "slices"]
 ARGUMENT_SPEC = {
     **options(settle_timeout=0.0, wait_for=[], timeout=60.0, keeper_port=0),
-    **options(command="ansible-playbook", compare=False, moved=[]),
+    **options(command="ansible-playbook", compare=False),
     **options("dict", hosts=[]),
     "gather": {
         "type": "list",

@@ -345,9 +345,7 @@ def test_replacement_raises_only_the_alerts_of_the_dead_member(check, polls_befo
     no_keeper = {'aether_keeper_up node="n3"': 0}
     polls.add(polls_before, silent=["n3"], cluster=no_keeper)
     polls.add(12, silent=["n3"], cluster={**no_keeper, "aether_cluster_locked": 1})
-    polls.add(
-        30, cluster={**no_keeper, "aether_cluster_locked": 1}
-    )  # the new host has no keeper yet
+    polls.add(30, cluster={**no_keeper, "aether_cluster_locked": 1})
     polls.add(2, **KEEPER_UP)
     check(polls, ["AetherMemberDown", *also], ended=True)
 

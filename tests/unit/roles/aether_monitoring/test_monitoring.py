@@ -194,21 +194,17 @@ def test_a_hanging_member_is_seen_at_once_and_delays_no_other(exporter, three, c
     assert "n3: answers." in capsys.readouterr().err
 
 
-def test_a_slow_member_counts_as_hanging_after_the_stated_time(exporter, three, monkeypatch):
+def test_a_slow_member_counts_as_hanging_after_the_stated_time(exporter, three):
     """Each of its answers comes in time, all of them together do not."""
-    watcher = watch(exporter, three)
-    client = type(watcher.sides[""].session.client)
-    probe = client.probe
 
-    def slow_on_n2(asking, endpoint, *request, **options):
-        answer = probe(asking, endpoint, *request, **options)
-        time.sleep(0.4 if endpoint.name == "n2" else 0)
-        return answer
+    def slowly(path):
+        time.sleep(0.4)
+        return three.request("n2", "GET", path).body
 
-    monkeypatch.setattr(client, "probe", slow_on_n2)
-    start = time.monotonic()
-    numbers = scrape(exporter, watcher)
-    assert time.monotonic() - start < TIMEOUT + 1
+    with answering_server(slowly) as server:
+        slow = f"n2=http://127.0.0.1:{server.server_port}"
+        numbers = scrape(exporter, asking(exporter, [*three.endpoint_list(["n1", "n3"]), slow]))
+    assert numbers("aether_exporter_observation_seconds") < TIMEOUT + 1
     assert numbers.of_nodes("aether_member_up") == {**ALL_UP, "n2": 0}
     assert numbers("aether_member_trouble", node="n2", kind="hanging") == 1
 
