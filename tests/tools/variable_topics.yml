@@ -52,7 +52,6 @@
     - aether_extra_env
     - aether_repositories
     - aether_environment
-    - aether_restart_sec
     - aether_stop_timeout
 
 - title: Users, folders and service names

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import base64
 import io
-import os
 import subprocess
 import zipfile
 from collections.abc import Callable, Iterable, Mapping
@@ -59,11 +58,6 @@ class Disk(JarFolder):
         done = subprocess.run(words, capture_output=True, check=False)
         _before, found, after = done.stdout.decode("utf-8", "replace").rpartition(text)
         return "\n".join((found + after).splitlines()[:lines]) if found else ""
-
-    def has_intents(self, folder: str | None) -> bool:
-        """Whether a drain that ran on this host has left a note. See alpha/instances/intents.py."""
-        base = os.environ.get("XDG_STATE_HOME") or "~/.local/state"
-        return any(Path(folder or base + "/pragmatica.aether").expanduser().glob("drain-*.json"))
 
     def store_state(self, files: Mapping[str, str], sha1: str) -> None:
         """Keep the packed state of a job, for root alone. ``files``: its name -> the file."""

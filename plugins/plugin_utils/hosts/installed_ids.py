@@ -42,7 +42,7 @@ def listed_members(seen: Seen) -> set[str]:
     """The ids in the peer list of a running node. Empty where that list may be outdated."""
     if not (seen.get("active") and _has_names(seen)):
         return set()
-    return {entry.partition(":")[0] for entry in seen["peers"] if entry.count(":") == 2}
+    return {entry.partition(":")[0] for entry in seen["peers"]}
 
 
 def _has_names(seen: Seen) -> bool:

@@ -168,13 +168,6 @@ class Inventory:
             words += ["-e", "aether_group=" + self.group]
         return shlex.join(words)
 
-    def retired(self) -> list[str]:
-        """Ids of the nodes that were removed from this cluster and stay in its peer lists."""
-        return [member["id"] for member in self.retired_members()]
-
-    def retired_members(self) -> list[Member]:
-        return []
-
 
 def members(hostvars: Any, hosts: Iterable[str]) -> list[Member]:
     """As :func:`members_of`, for a cluster that must have a host."""

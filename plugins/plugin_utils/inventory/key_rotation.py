@@ -13,7 +13,6 @@ from typing import Any
 
 from ...module_utils.api.admin_key import admin_key
 from ...module_utils.cluster.members.refusals import ROTATION
-from ...module_utils.host.config.configuration import values
 from ...module_utils.host.system.systemd import read_environment
 from ..render.node_files import NodeFiles
 from ..run_state import HostResults
@@ -25,10 +24,6 @@ from .variables import Variables
 NO_ACCESS = (
     "aether_api_keys would lock out {}. Use keys of that list: the playbooks need the role OPERATOR"
     " or ADMIN."
-)
-NO_KEY_YET = (
-    "The exporter on {} has no API key yet, so aether_api_keys would lock it out. First run the"
-    " playbook monitoring, which gives it one, and then run this again."
 )
 OVERRIDDEN = (
     "The environment variable AETHER_API_KEY differs from aether_api_key. The playbooks send the"
@@ -56,9 +51,7 @@ def overridden_key(inventory: Inventory, of_environment: str | None) -> str:
     return OVERRIDDEN if is_overridden else ""
 
 
-def lockout(
-    inventory: Inventory, variables: Variables, _shim: str = "", is_rotation: bool = False
-) -> str:
+def lockout(inventory: Inventory, variables: Variables, is_rotation: bool = False) -> str:
     """The refusal, without any key in it. Empty if all have access to this member.
 
     ``is_rotation``: it runs with other keys.
@@ -66,15 +59,10 @@ def lockout(
     node = NodeFiles(variables)
     roles = {entry["key"]: entry.get("role") or "VIEWER" for entry in node["api_keys"]}
     of_playbooks = key_of_playbooks(inventory)
-    derives_key = bool(node["cluster_secret"])
-    in_config = any("api_keys" in path.replace("-", "_") for path, _value in values(node.wanted))
-    if in_config or node["extra_env"].get("AETHER_API_KEYS"):
-        message = "aether_config or aether_extra_env has API keys. Set aether_api_key to one."
-        return "" if of_playbooks or derives_key else message
-    if not roles:
+    if not (roles and node["cluster_secret"]):  # another check demands the secret
         return ""
-    if derives_key:  # without a key, all three use the one that follows from the secret
-        roles.update(dict.fromkeys(["", admin_key(node["cluster_secret"])], "ADMIN"))
+    # Without a key, all three use the one that follows from the secret.
+    roles.update(dict.fromkeys(["", admin_key(node["cluster_secret"])], "ADMIN"))
     locked = []
     if roles.get(of_playbooks, "VIEWER") == "VIEWER":
         source = "AETHER_API_KEY" if os.environ.get("AETHER_API_KEY") else "aether_api_key"
@@ -86,9 +74,6 @@ def lockout(
     if not is_rotation:
         return NO_ACCESS.format(" and ".join(locked)) if locked else ""
     exporters = _exporter_keys(inventory).items()
-    keyless = [host for host, key in exporters if not key and key not in roles]
-    if keyless and not locked:
-        return NO_KEY_YET.format(", ".join(keyless))
     locked += [f"the exporter on {host}" for host, key in exporters if key not in roles]
     message = f"The new aether_api_keys would lock out {' and '.join(locked)}. {ROTATION}"
     return message if locked else ""

@@ -28,7 +28,6 @@ from ...module_utils.host.config.sections import Database
 from ...module_utils.host.installed.key_files import DERIVED_KEY, KEY_FILES, KEYS, SECRET
 from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
-from ..inventory.app_access import has_keys
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart
 from ..inventory.variables import Variables, value_of
@@ -51,7 +50,7 @@ class NodeFiles:
         self.node_id = step.planned.start.node_id or step.planned.node
         self.wanted = merge_hash(self["config"], self["host_config"])
         derives_key = self["app_access"] != "public" and bool(self["cluster_secret"])
-        self.has_keys = has_keys(variables) or derives_key
+        self.has_keys = derives_key or bool(self["api_keys"]) or KEYS in self["extra_env"]
         self.configuration = node_configuration(
             self._own_settings(), self.wanted, self["app_access"], self.has_keys
         )

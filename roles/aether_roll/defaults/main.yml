@@ -26,7 +26,6 @@ aether_install_dir: /opt/aether
 aether_config_dir: /etc/aether
 aether_data_dir: /var/lib/aether
 aether_service_name: aether
-aether_restart_sec: 30
 aether_stop_timeout: 15
 aether_firewall: true
 aether_management_from: []

@@ -126,12 +126,6 @@ argument_specs:
         type: str
         default: aether
         description: Name of the systemd service.
-      aether_restart_sec:
-        type: int
-        default: 30
-        description: >-
-          Seconds that systemd waits before it starts a crashed node again. Values below 30 are
-          raised to 30.
       aether_stop_timeout:
         type: int
         default: 15

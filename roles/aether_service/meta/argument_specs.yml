@@ -31,7 +31,6 @@ argument_specs:
       aether_config_dir: *as_in_roll
       aether_data_dir: *as_in_roll
       aether_service_name: *as_in_roll
-      aether_restart_sec: *as_in_roll
       aether_stop_timeout: *as_in_roll
       aether_firewall: *as_in_roll
       aether_management_from: *as_in_roll

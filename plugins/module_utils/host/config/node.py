@@ -94,7 +94,7 @@ def _of_access(settings: Settings, has_keys: bool) -> Iterator[str]:
 def _of_names(settings: Settings, names: Sequence[str]) -> Iterator[str]:
     if not LABEL.fullmatch(_cluster_name(settings)):
         yield (
-            "The cluster's name is '%s', which 1.0.0-rc4 refuses. Set aether_cluster_name to at"
+            "The cluster's name is '%s', which Aether refuses. Set aether_cluster_name to at"
             " most 63 lower-case letters, digits and '-', with a letter first and no '-' last."
             % _cluster_name(settings)
         )
@@ -104,6 +104,3 @@ def _of_names(settings: Settings, names: Sequence[str]) -> Iterator[str]:
                 "The member %s has a name that a process of %s may get as its id. Set another"
                 " aether_node_id for one of them." % (name, name_in(name))
             )
-
-
-Node = Any  # shim

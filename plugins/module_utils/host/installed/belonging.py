@@ -62,5 +62,5 @@ def with_identity(unit: str, node_id: str, peers: Sequence[str]) -> str:
 
 
 def names_one_of(peers: Sequence[str], sockets: Sequence[str]) -> bool:
-    """Whether a peer list, of ID:ADDRESS:PORT or ADDRESS:PORT, has one of these hosts."""
-    return any(peer in sockets or peer.partition(":")[2] in sockets for peer in peers)
+    """Whether a peer list, of ID:ADDRESS:PORT, has one of these hosts."""
+    return any(peer.partition(":")[2] in sockets for peer in peers)

@@ -48,7 +48,8 @@ def test_only_uninstall_takes_such_an_inventory(tmp_path, version, change):
 
 @pytest.mark.processes
 def test_every_role_refuses_such_an_inventory(tmp_path):
-    roles = [path.name for path in (ROOT / "roles").iterdir() if path.name != "aether_hooks"]
+    """aether_verify only asks the members, and aether_hooks is a part of a step."""
+    roles = sorted(set(os.listdir(ROOT / "roles")) - {"aether_hooks", "aether_verify"})
     variables = {**NOWHERE, "ansible_port": closed_port(), "aether_management_port": closed_port()}
     variables["aether_jar"] = node_jar(tmp_path / "aether-node.jar", "1.0.0-alpha")
     inventory = {"aether_nodes": {"hosts": dict.fromkeys(roles), "vars": variables}}
