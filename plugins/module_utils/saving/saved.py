@@ -210,6 +210,7 @@ def _entry(path: str) -> Data:
     return {
         **{key: about[key] for key in ("cluster", "at", "endpoints")},
         "ids": about.get("ids") or about.get("voters") or [],
+        "api": about.get("api") or "",
         "path": path,
         "complete": not why,
         "why": why,

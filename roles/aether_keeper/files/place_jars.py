@@ -22,15 +22,15 @@ from aether.basics.checksums import checksum_of
 from aether.cluster.applications.blueprints import coordinate_findings
 from aether.host.jars.jar_folder import JarFolder, path_of
 from aether.host.jars.shared_jars import separate
-from aether.saving import saved, stored
+from aether.saving import april, saved, stored
 
 FORM = {"artifacts": {str: {"sha1": str}}}
 
 
 def saved_jars(folder: str, cluster: str) -> Iterator[tuple[str, str, Path]]:
-    """(artifact, SHA-1, file) of all states of this cluster, the newest first."""
+    """(artifact, SHA-1, file) of this cluster's states that a node can load, the newest first."""
     for entry in saved.listing(folder):
-        if not entry["complete"] or entry["cluster"] != cluster:
+        if not entry["complete"] or entry["cluster"] != cluster or entry["api"] == april.API:
             continue
         try:
             state = stored.load(Path(entry["path"], saved.STATE), FORM, saved.FORMAT)

@@ -288,4 +288,5 @@ def test_keepers_take_the_settings_of_an_april_state_and_go_on(program, tmp_path
         hosts.settle()
         assert thresholds(hosts.cluster) == {"cpu.usage": (0.6, 0.8)}
         assert overrides(hosts.cluster)["greeting"] == "hello"
+        assert not list(import_module("place_jars").saved_jars(str(tmp_path / "n1"), "aether"))
         assert hosts.versions()["n1"][0] == 1000 and hosts.saved("n1").blueprints == ()

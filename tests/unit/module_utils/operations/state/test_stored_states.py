@@ -137,9 +137,8 @@ def test_a_full_restart_that_0_15_0_has_begun_continues(tmp_path):
 
         found = run(state_info, cluster, hosts=hosts, directory=str(tmp_path))
         assert (found["path"], found["fetch_from"]) == (str(tmp_path / "s"), "host-n1")
-        plan = run(plan_info, cluster, change="full_restart", phase=found["phase"], **options)[
-            "plan"
-        ]
+        options["phase"] = found["phase"]
+        plan = run(plan_info, cluster, change="full_restart", **options)["plan"]
     assert [step["action"] for step in plan["steps"]] == ["form"] * 3 and not plan["save"]
 
 
@@ -148,7 +147,7 @@ def test_a_paused_task_of_0_8_0_restores(tmp_path, monkeypatch):
     path = shutil.copytree(STORED / "0.8.0" / "paused_task", tmp_path / "state")
     assert json.loads((path / "manifest.json").read_text(encoding="utf-8"))["format"] == 3
     with Members(tmp_path).start_all() as cluster:
-        refusal = cluster.refusal(state, path=str(path))
+        refusal = cluster.refusal(state, path=str(path), may_write=True)  # a probe
         assert refusal.kind == "refused" and not refusal.data["result"]["actions"]
     # Its JAR was made for the simulated node, and has the format of the April builds.
     monkeypatch.setattr(predictions, "ENVELOPES", {"8"})
