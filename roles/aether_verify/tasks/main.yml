@@ -14,7 +14,7 @@
 # A restart cures a damaged copy of a partition. Several members may have one.
 - name: Restart members that only a restart helps
   ansible.builtin.include_tasks: restart_stuck.yml
-  loop: "{{ [4, 3, 2, 1, 0] if aether__run_end.stuck else [0] }}"  # Ansible is slow to skip an empty loop
+  loop: "{{ [4, 3, 2, 1, 0] if aether__run_end.stuck else [0] }}"  # an empty loop is slow to skip
   loop_control: {loop_var: aether__restarts_left}
   when: aether__run_end.stuck is truthy
 
