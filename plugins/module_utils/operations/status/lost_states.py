@@ -43,7 +43,7 @@ def with_lost_states(others: Sequence[Finding], look: Look, hosts: Sequence[Host
         return [*obstacles, *finishing]
     if not look.holds("majority"):
         return list(others)
-    states = HostStates([host for host in hosts if host.keeps_states])
+    states = HostStates([host for host in hosts if host.settings.keeps_states])
     to_fix = []
     for state in states.lost(look.layout.targets):
         options = states.options_for(state)

@@ -198,7 +198,7 @@ def test_a_slow_member_counts_as_hanging_after_the_stated_time(exporter, three):
     """Each of its answers comes in time, all of them together do not."""
 
     def slowly(path):
-        time.sleep(0.4)
+        time.sleep(0.8)
         return three.request("n2", "GET", path).body
 
     with answering_server(slowly) as server:
