@@ -51,9 +51,9 @@ def before_steps(inventory: Inventory, run: RunState) -> dict[str, Data]:
         options: Data = {}
         if (step or state.has_launcher) and list(state.members) != lines:
             options["members"] = lines
-        if step and state.adapters.get(step.release) != digest(source):
+        if step and state.adapters.get(step.start.release) != digest(source):
             java = value_of("aether_java", inventory.variables_of(host))
-            options.update(release=step.release, java=java, source=source)
+            options.update(release=step.start.release, java=java, source=source)
         if options:
             visits[host] = options
     return visits

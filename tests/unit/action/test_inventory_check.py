@@ -31,7 +31,7 @@ from support.hosts.closed_ports import closed_port
 from support.plays.own_plays import NOWHERE, ROOT, Play
 
 NODES = ["n1", "n2", "n3"]
-UNREACHABLE = {**NOWHERE, "ansible_port": closed_port()}
+UNREACHABLE = {**NOWHERE, "ansible_port": closed_port(), "aether_management_port": closed_port()}
 
 
 def ansible(folder, *arguments, variables=None, groups=None):

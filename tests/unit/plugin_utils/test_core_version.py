@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.core_version imp
     OLDEST,
     too_old,
 )
+from support.hosts.closed_ports import closed_port
 
 ROOT = Path(__file__).resolve().parents[3]
 CHANGED_CORES = {
@@ -45,9 +46,8 @@ def test_the_version_is_the_one_that_the_collection_declares():
 @pytest.mark.processes
 @pytest.mark.parametrize("name", CHANGED_CORES)
 def test_a_play_stops_at_once_on_a_core_that_lacks_a_private_part(tmp_path, name):
-    (tmp_path / "hosts").write_text(
-        "[aether_nodes]\nn1 ansible_host=127.0.0.1 ansible_connection=local\n"
-    )
+    host = f"ansible_host=127.0.0.1 ansible_connection=local aether_management_port={closed_port()}"
+    (tmp_path / "hosts").write_text(f"[aether_nodes]\nn1 {host}\n")
     program = f"from ansible.cli.playbook import main\n{CHANGED_CORES[name]}\nmain()"
     words = [sys.executable, "-c", program, "-i", tmp_path / "hosts", "pragmatica.aether.status"]
     done = subprocess.run(words, input="", capture_output=True, text=True, check=False)

@@ -33,7 +33,7 @@ from support.hosts.closed_ports import closed_port
 from support.plays.command_inventories import THREE, inventory_of
 from support.plays.own_plays import NOWHERE, command
 
-UNREACHABLE = {**NOWHERE, "ansible_port": closed_port()}
+UNREACHABLE = {**NOWHERE, "ansible_port": closed_port(), "aether_management_port": closed_port()}
 
 pytestmark = pytest.mark.lengthy
 
