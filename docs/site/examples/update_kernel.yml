@@ -15,46 +15,23 @@
   roles:
     - role: pragmatica.aether.aether_lock
   tasks:
-    - name: Read the cluster's status
-      pragmatica.aether.aether_info:
-      register: cluster
-
-    - name: Refuse Aether 1.0.0-rc4
-      ansible.builtin.assert:
-        that: cluster.api != 'rc4'
-        fail_msg: This play is for the April builds. On 1.0.0-rc4, use rolling_reboot.
-        quiet: true
-
     - name: Update the packages
       ansible.builtin.apt:
         update_cache: true
         upgrade: dist
 
-    - name: Drain the member
+    - name: Drain the member, if the cluster survives that
       pragmatica.aether.aether_drain:
         name: "{{ node }}"
-        make_room: true
-        hold: false
-
-    - name: Stop the node, if the cluster survives that
-      pragmatica.aether.aether_node:
-        name: "{{ node }}"
-        state: stopped
 
     - name: Reboot the host
       ansible.builtin.reboot:
-
-    - name: Start the node and wait for sync
-      pragmatica.aether.aether_node:
-        name: "{{ node }}"
-        state: started
 
     - name: Put the member back on duty
       pragmatica.aether.aether_drain:
         name: "{{ node }}"
         state: active
 
-    # Meanwhile the node copies the JARs of the cluster's repository back into its memory.
     - name: Check that the cluster stays healthy
       pragmatica.aether.aether_quorum_check:
         require: complete

@@ -12,6 +12,7 @@ aether_nodes:
     ansible_host: 10.0.0.11
     ansible_user: root
     aether_jar: /srv/releases/aether-node.jar
+    aether_cluster_secret: "{{ vault_aether_secret }}"
     aether_app_http_port: "{{ 8070 + number }}"
     aether_management_port: "{{ 8080 + number }}"
     aether_cluster_port: "{{ 8090 + number }}"
