@@ -48,7 +48,6 @@
       become: true
       any_errors_fatal: true
       vars: {aether__if_reachable: true, aether__checks_identity: true}
-      register: aether__before_deploy
 
     - name: Release the new version
       pragmatica.aether.aether_deploy:

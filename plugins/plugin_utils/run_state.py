@@ -173,12 +173,6 @@ class HostResults:
         return self.inspection.get("running_keeper") or {}
 
     @property
-    def drain_notes(self) -> Sequence[str] | None:
-        """Those that this run has found on the host, with the lock. None if it has not looked."""
-        seen = self._result("aether__before_deploy") or self.inspection
-        return seen.get("drains") if self.lock else None
-
-    @property
     def later_inspection(self) -> Result:
         """That after packages were installed."""
         return self._result("aether__java_now")

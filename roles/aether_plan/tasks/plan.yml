@@ -26,7 +26,6 @@
     to_fence: "{{ ('fence' if ansible_check_mode else 'hand_over') in aether__host_plan.parts }}"
     trial_seconds: "{{ lookup('pragmatica.aether._variable', 'aether_trial_seconds', default=aether__usual_trial) }}"
     phase: "{{ aether__seen.phase | default('') }}"
-    state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
     key_role: "{{ 'ADMIN' if aether_change == 'full_restart' else 'OPERATOR' }}"
     on_refusal: report  # until the new hosts are checked, too
     remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"

@@ -117,32 +117,3 @@ class MemberStep:
 
 def _own_fields() -> list[str]:
     return [each.name for each in fields(MemberStep) if each.name != "planned"]
-
-
-# TEMPORARY: the spelling of the time when MemberStep was a Step.
-_new_init = MemberStep.__init__
-
-
-def _old_init(self: Any, *args: Any, **given: Any) -> None:
-    from dataclasses import replace  # noqa: PLC0415
-
-    own = {name: given.pop(name) for name in _own_fields() if name in given}
-    for name in ("api", "adoption", "has_jars", "leaves_during_drain"):
-        given.pop(name, None)
-    planned = given.pop("planned", None) or (args[0] if args else None)
-    if not isinstance(planned, Step):
-        planned = Step(*args, **given)
-    elif given:
-        planned = replace(planned, **given)
-    _new_init(self, planned, **own)
-
-
-def _old_attribute(self: Any, name: str) -> Any:
-    if name == "planned" or name.startswith("__"):
-        raise AttributeError(name)
-    constant = {"api": "rc4", "adoption": {}, "has_jars": False, "leaves_during_drain": False}
-    return constant[name] if name in constant else getattr(self.planned, name)
-
-
-setattr(MemberStep, "__init__", _old_init)  # noqa: B010
-setattr(MemberStep, "__getattr__", _old_attribute)  # noqa: B010
