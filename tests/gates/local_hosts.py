@@ -18,10 +18,11 @@ import socketserver
 import subprocess
 import sys
 import threading
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members import member_step
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
     adapter,
     launcher_files,
@@ -34,7 +35,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shar
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.launcher import ADAPTER
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
     NodeFiles,
 )
 from host_folder import FOLDER_VARIABLE, PORT_VARIABLE
@@ -56,7 +56,7 @@ CONFIGURATION = f"""\
 callback_plugins = {HERE}/plugins/callback
 connection_plugins = {HERE}/plugins/connection
 gathering = explicit
-internal_poll_interval = 0.005
+internal_poll_interval = 0.01
 """
 VARIABLES = {
     "ansible_connection": "host_folder",
@@ -66,6 +66,7 @@ VARIABLES = {
     "aether_user": "root",
     "aether_user_group": "root",
     "aether_keeper": False,  # these hosts run no further service
+    "aether_scratch_node": False,
     "aether_preflight_wait": 0.2,
     "aether_firewall": False,  # these hosts have the network of this machine
     "aether_allow_overload": True,  # the load is that of this machine
@@ -320,10 +321,10 @@ class LocalHosts:
             host.path(folder).mkdir(0o750)
         host.write("/etc/needrestart/conf.d/aether.conf", "# Only its presence counts.\n")
         entries = [f"{name}:{self._listed(name).socket}" for name in members]
-        step = replace(NO_STEP, node=host.name, entries=entries, repositories=["local", "builtin"])
+        step = {"node": host.name, "entries": entries, "repositories": ["local", "builtin"]}
         variables = {"aether_api": "rc4", "aether_tls": True, **variables}
         variables = {**self.variables, **self.host_variables[host.name], **variables}
-        for file in NodeFiles(variables, step).service()["files"]:
+        for file in NodeFiles(variables, member_step.MemberStep.from_data(step)).service()["files"]:
             mode = int(file.get("mode", "0644"), 8)
             if file.get("directory"):
                 host.path(file["path"]).mkdir(mode)

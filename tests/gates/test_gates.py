@@ -46,6 +46,13 @@ def test_no_hook_runs_without_a_quorum(hosts):
     assert not run.of_task("Run the hook")
 
 
+@pytest.mark.processes
+def test_no_member_stops_without_the_trial_of_its_configuration(hosts):
+    del hosts.variables["aether_scratch_node"]  # these hosts cannot start one
+    run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
+    assert_stopped(run, "n1", "Start a scratch node with the new configuration")
+
+
 def test_no_member_stops_that_the_majority_needs(hosts):
     hosts.before(CHANGE, "n1", partial(hosts.lose, "n3"))
     run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])

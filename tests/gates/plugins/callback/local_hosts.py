@@ -26,6 +26,7 @@ IN_CLUSTER_TIME = tuple(
     f"{PLUGINS}.module_utils.{name}"
     for name in ("basics.waiting", "host.installed", "host.system.machine", "operations")
 )
+WATCHER = f"{PLUGINS}.module_utils.operations.ending"  # it waits for the end of the run
 SHORTEST_POLL = 2.0  # seconds; each poll costs processor time
 real_monotonic = time.monotonic
 real_sleep = time.sleep
@@ -68,7 +69,7 @@ class Clock:
 
     def sleep(self, seconds):
         caller = sys._getframe(1).f_globals["__name__"]
-        if not caller.startswith(IN_CLUSTER_TIME):
+        if not caller.startswith(IN_CLUSTER_TIME) or caller == WATCHER:
             real_sleep(seconds)
         elif caller == waiting.__name__:
             self.skipped += ask_test("sleep", max(seconds, SHORTEST_POLL))
