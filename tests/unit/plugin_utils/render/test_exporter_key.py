@@ -75,7 +75,7 @@ def refusal(lines_of_exporter, keys):
     read = {"results": [{"item": "m1", "content": b64encode(lines_of_exporter.encode())}]}
     cluster = {"hostvars": {"n1": own, "m1": {}}, "groups": GROUPS, "inventory_hostname": "n1"}
     inventory = Inventory({**own, **cluster, "aether__exporter_secrets": read})
-    return lockout(inventory, inventory.here, "alpha", is_rotation=True)
+    return lockout(inventory, inventory.here, is_rotation=True)
 
 
 def test_the_first_keys_are_accepted_after_the_advised_playbook():

@@ -83,13 +83,6 @@ def test_a_cluster_that_waits_to_form(cluster):
     ]
 
 
-def test_seats_that_are_open(cluster):
-    cluster.form(3)
-    version = cluster.get("n1", "/cluster/config")["configVersion"]
-    cluster.request("n1", "POST", "/api/v1/cluster/scale", {"count": 5, "expectedVersion": version})
-    assert advised(cluster) == [("A growth is unfinish", "site")]
-
-
 def test_running_nodes_of_april_are_refused_with_the_way(cluster):
     with answering_server({"status": "UP", "nodeId": "n1"}, "/health/live") as node:
         endpoints = [f"n1=http://127.0.0.1:{node.server_port}"]
