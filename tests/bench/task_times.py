@@ -62,16 +62,14 @@ def profile_lines(tasks: Sequence[Task], started: float, seconds: float) -> list
     return [f"{total:8.2f} {count:>5}  {name}" for total, count, name in sorted(rows, reverse=True)]
 
 
-def play_seconds(
-    lab: Lab, name: str, hosts: Sequence[str], profile: bool, **variables: Any
-) -> float:
+def play_seconds(lab: Lab, name: str, profile: bool, **options: Any) -> float:
     """Run a play, and return the seconds of the whole command. ``profile``: print where they go."""
-    if not profile:
-        return lab.play(name, hosts, **variables).seconds
     record = lab.folder / "task-seconds"
     record.unlink(missing_ok=True)
     started = time.monotonic()
-    with patch.dict(lab.more, environment(record)):
-        seconds = lab.play(name, hosts, **variables).seconds
-    print("\n".join(profile_lines(read_tasks(record), started, seconds)), flush=True)
-    return seconds
+    with patch.dict(lab.settings, environment(record) if profile else {}):
+        lab.play(name, **options)
+    seconds = time.monotonic() - started
+    if profile:
+        print("\n".join(profile_lines(read_tasks(record), started, seconds)), flush=True)
+    return round(seconds, 1)

@@ -17,6 +17,8 @@ import pytest
 import yaml
 from environments import ROOT
 
+pytestmark = pytest.mark.slow
+
 
 class Page(HTMLParser):
     """Where the links of a page lead, and which places in it have a name."""

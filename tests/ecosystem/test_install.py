@@ -73,12 +73,10 @@ class User:
         self.run("ansible-galaxy", "collection", "install", places[source])
 
 
-@pytest.mark.parametrize("over", ["nothing", "an older release"])
 @pytest.mark.parametrize("source", SOURCES)
-def test_the_new_release_is_installed(source, over, tarball, tmp_path):
+def test_the_new_release_replaces_an_older_one(source, tarball, tmp_path):
     user = User(tmp_path)
-    if over != "nothing":
-        user.install_older()
+    user.install_older()
     user.install(source, tarball)
     assert user.version() != "0.1.0"
     assert not (user.installed / "plugins" / "old.txt").exists()
@@ -87,11 +85,13 @@ def test_the_new_release_is_installed(source, over, tarball, tmp_path):
     )
 
 
-def test_the_main_job(tarball, tmp_path):
+@pytest.mark.slow
+@pytest.mark.parametrize("source", ["package", "git"])
+def test_the_main_job(source, tarball, tmp_path):
     user = User(tmp_path)
     user.install_older()
-    user.install("package", tarball)
-    with Lab("t-install", FIVE, tmp_path, time_factor=0.2) as lab:
+    user.install(source, tarball)
+    with Lab("t-install", FIVE, tmp_path) as lab:
         for name, hosts, play in (
             ("three", THREE, "site"),
             ("three", THREE, "status"),

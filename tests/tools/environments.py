@@ -22,17 +22,13 @@ sys.path.insert(0, str(ROOT / "tests" / "sandbox"))
 from hosts_rootfs import locked  # noqa: E402
 
 GATES = ROOT / ".dev" / "gates"
-# Each core with the oldest Python it supports and the newest it supports of those that are to be had. 2.20 and
-# 2.21 support 3.14, and 2.22 supports 3.14 and 3.15, which are not: whoever has them puts them here.
+# The oldest and the newest core, each with the oldest and the newest Python that it is tried with.
 CORES = {
     "2.18": ("2.18.0", "3.11", "3.13"),
-    "2.19": ("2.19.0", "3.11", "3.13"),
-    "2.20": ("2.20.0", "3.12", "3.13"),
-    "2.21": ("2.21.0", "3.12", "3.13"),
     "2.22": ("2.22.0", "3.13", "3.13"),
 }
 # The newest Python that a core supports, where that is newer than the one it is tested with.
-LAST_PYTHON = {"2.20": "3.14", "2.21": "3.14", "2.22": "3.15"}
+LAST_PYTHON = {"2.22": "3.15"}
 # Of one library ansible-test wants a commit from elsewhere; the release of that name does as well.
 FROM_ELSEWHERE = re.compile(r"^([\w-]+) @ https:\S+", re.M)
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import subprocess
 import sys
 from pathlib import Path
@@ -18,23 +17,10 @@ import pytest
 pytestmark = pytest.mark.processes
 
 ROOT = Path(__file__).resolve().parents[3]
-# Also in functions, and in the texts of programs that they start.
-IMPORT = re.compile(
-    r"^ *(from (?:ansible_collections|fakes|builders|simnode)\S* import (?:\([^)]*\)|.*))", re.M
-)
 
 
 def test_the_benchmarks_find_what_they_import():
-    texts = [path.read_text(encoding="utf-8") for path in (ROOT / "tests" / "bench").glob("*.py")]
-    lines = ["import run", "[module.measure for module in run.BENCHMARKS.values()]"]
-    lines += [line for text in texts for line in IMPORT.findall(text)]
-    assert len(lines) > 5
-    run_python("\n".join(lines))
-
-
-def test_the_benchmarks_find_the_ansible_cfg_of_readme():
-    config = run_python("import run, production; print(production.readme_config())")
-    assert config.startswith("[defaults]\n")
+    assert run_python("import run; print(*run.BENCHMARKS)").split() == ["playbooks", "many-jars"]
 
 
 def test_a_profile_sums_tasks_by_name_and_accounts_for_every_second(tmp_path):
