@@ -34,13 +34,9 @@ DECISIONS = {
         sources=("cluster/quorum.py", "cluster/health.py", "cluster/look.py"),
         tests=("test_quorum.py", "test_look.py"),
     ),
-    "order": Decision(
-        sources=("alpha/order/ordering.py", "alpha/order/changes.py", "alpha/order/growth.py"),
-        tests=("test_changes.py", "test_growth.py", "test_step_limits.py"),
-    ),
-    "dead_members": Decision(
-        sources=("cluster/members/full_restart.py", "members/dead_nodes.py"),
-        tests=("test_restarting.py", "test_dead_nodes.py", "test_full_restart_plan.py"),
+    "members": Decision(
+        sources=("members/stop_check.py", "members/launch_rules.py"),
+        tests=("test_stop_check.py", "test_launch_rules.py"),
     ),
     "run_end": Decision(
         sources=("run/run_end.py",),

@@ -98,8 +98,8 @@ class View:
     ``node_id``: the id that the endpoint answers (None when it could not be read).
     ``peers``: ids of the members that it is connected to, itself included.
     ``leader``: the id of the leader that it follows, None without one.
-    ``cluster_size``: the number of nodes that it counts its majority from; ``core_nodes``: the members
-    that have a seat.
+    ``cluster_size``: the number of nodes that it counts its majority from; ``core_nodes``: the
+    members that have a seat.
     ``lifecycle``: id -> state,
     ``instances``: every slice instance it knows, ``targets``: artifact -> instances wanted,
     ``loaded``: artifacts that the node itself has loaded, None if it was not asked,

@@ -11,7 +11,7 @@ import codecs
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.text_files import read_text
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     from_toml,
 )
 
