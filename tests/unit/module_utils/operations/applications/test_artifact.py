@@ -14,9 +14,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import Jars
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.slice_jars import provide
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    artifact,
+    blueprint,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import (
+    Jars,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.slice_jars import (
+    provide,
+)
 from support.clusters.rc4_members import OPEN, Members, codes
 from support.files.artifacts import NAME, jar
 from support.hosts.disks import LocalDisks

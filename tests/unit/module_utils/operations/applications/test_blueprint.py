@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import json
-import shlex
 import subprocess
 import sys
 import time
@@ -18,10 +17,16 @@ import yaml
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact as artifact_module
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint, executor, follow, rollback
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    artifact as artifact_module,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    blueprint,
+    executor,
+    follow,
+    rollback,
+)
 from ansible_collections.pragmatica.aether.plugins.modules import aether_artifact, aether_blueprint
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import node_secrets
 from simrc4 import targets, world
 from support.clusters.rc4_members import FiveMembers, Members, artifact, codes
 from support.files.slice_jars import slice_jar
@@ -112,7 +117,11 @@ def test_a_blueprint_is_applied_once_and_deleted_once(empty):
     done = applied(empty, content=text, progress=lines.append)
     assert done["changed"] and "is applied" in done["msg"] and done["diff"] == plan["diff"]
     assert done["diff"]["before"]["slices"] == []
-    assert done["diff"]["after"]["slices"][0] == {"artifact": CART, "instances": 3, "minAvailable": 2}
+    assert done["diff"]["after"]["slices"][0] == {
+        "artifact": CART,
+        "instances": 3,
+        "minAvailable": 2,
+    }
     assert empty.active() == {CART: 3, SHOP: 4}
     assert list(done["instances"][SHOP].values()) == ["ACTIVE"] * 4
     assert any("of 7 instances run. Waiting for" in line for line in lines), lines
@@ -224,7 +233,9 @@ def test_a_key_with_too_low_a_role_is_refused_before_anything_is_touched(tmp_pat
     another = {"content": toml(cart=(3, 2), shop=(3, 2))}
     deletion = {"id": ID, "state": "absent"}
     with FiveMembers(tmp_path, "") as cluster:
-        cluster.environ = {"AETHER_API_KEYS": ";".join(f"{k}:{r}:service:{r}" for r, k in keys.items())}
+        cluster.environ = {
+            "AETHER_API_KEYS": ";".join(f"{k}:{r}:service:{r}" for r, k in keys.items())
+        }
         cluster.start_all().provide(CART, SHOP)
         cluster.apply(toml(cart=(3, 2)))
         for role, request, needed in (
