@@ -172,6 +172,7 @@ class Lab:
 
     def power_off(self, *hosts: str) -> None:
         """The kernel's tables go, too. A sandbox host would keep them with its network."""
+        self.settings["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
         for host in hosts:
             self.pool.kill(host)
         for host in hosts:
@@ -220,11 +221,11 @@ class Lab:
     def key(self) -> str:
         return derived_key(self.variables["aether_cluster_secret"])
 
-    def request(self, host: str, path: str, body=None, port: int = MANAGEMENT):
+    def request(self, host: str, path: str, body=None, port: int = MANAGEMENT, method=None):
         """GET, or POST if there is a body. Return the answer's JSON."""
         content = None if body is None else json.dumps(body).encode()
         url = f"https://{self.ips[host]}:{port}{path}"
-        request = urllib.request.Request(url, content, {"X-API-Key": self.key})
+        request = urllib.request.Request(url, content, {"X-API-Key": self.key}, method=method)
         with urllib.request.urlopen(request, timeout=10, context=UNVERIFIED) as response:
             return json.load(response)
 

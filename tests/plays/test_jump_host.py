@@ -11,6 +11,7 @@ from jump_host import JUMP_HOST, behind_a_jump_host
 from lab import ROOT, THREE, Lab
 
 THROUGH_HOSTS = "The requests go through the hosts"
+SECRET_OF_README = "{{ lookup('password', inventory_dir ~ '/cluster-secret') }}"
 
 
 @pytest.fixture(scope="module")
@@ -21,8 +22,10 @@ def lab(tmp_path_factory):
 
 
 def test_site_and_deploy(lab):
+    lab.variables["aether_cluster_secret"] = SECRET_OF_README
     assert lab.play("site").text.count(THROUGH_HOSTS) == 1
     assert lab.deploy_shop().text.count(THROUGH_HOSTS) == 1
+    lab.variables["aether_cluster_secret"] = (lab.folder / "cluster-secret").read_text().strip()
     assert lab.serves()
 
 

@@ -9,10 +9,12 @@ They run on the oldest ansible-core, with a vault, and as a user whose sudo want
 
 from __future__ import annotations
 
+import shutil
+
 import pytest
 from environments import core, oldest_core
 from inventories import make_untidy
-from lab import CART, THREE, Lab
+from lab import CART, ROOT, THREE, Lab
 from readme import commands
 
 WATCHER = "m1"
@@ -103,6 +105,18 @@ def test_a_saved_state_brings_back_what_undeploy_has_removed(lab):
     assert CART not in str(lab.request("n2", "/api/v1/slices"))
     play(lab, "restore_state", given={"aether_state_path": str(state)})
     assert lab.serves()
+
+
+def test_the_examples_of_the_manual(lab):
+    for name in ("deploy.yml", "report.yml"):
+        shutil.copy(ROOT / "docs/site/examples" / name, lab.folder)
+    lab.request("n1", "/api/v1/blueprints/org.example:shop:1.0.0", method="DELETE")
+    lab.wait(lambda: CART not in str(lab.request("n2", "/api/v1/slices")), "the shop to go")
+    lab.play("deploy.yml")
+    assert lab.serves()
+    lab.play("report.yml")
+    report = (lab.folder / "report.txt").read_text(encoding="utf-8")
+    assert report.startswith("Every member is healthy.") and "cart" in report
 
 
 def test_monitoring(lab):

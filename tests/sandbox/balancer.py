@@ -19,7 +19,7 @@ from pathlib import Path
 from hosts import wait_for
 from hosts_rootfs import install_packages
 
-CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy.cfg"
+CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy-tls.cfg"
 CA_FILE = "/etc/aether-ca.pem"  # in the manual
 KEEPER_PORT = 9186
 GREEN_PORT = ":8270"  # with aether_instance: green
@@ -55,7 +55,7 @@ def has_checked_all(stats: Path) -> bool:
 
 def configuration(members: Sequence[str], ca_file: Path) -> str:
     """Return the manual's configuration, with these members as its servers."""
-    example = CONFIG.with_name("haproxy-tls.cfg").read_text(encoding="utf-8")
+    example = CONFIG.read_text(encoding="utf-8")
     tls = re.search(r"server n1 \S+ (.*)", example)[1].replace(CA_FILE, str(ca_file))
     text = re.sub(r"    server .*\n", "", example)
     text += f"    http-after-response set-header {SERVER_HEADER} %si\n"
