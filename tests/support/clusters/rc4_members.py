@@ -51,7 +51,7 @@ def codes(error):
 class Members(Cluster):
     """Three nodes, each of which reads its JARs in a folder of its own.
 
-    ``writes``: each one that came over HTTP. ``write_faults``: by host, how it answers these:
+    ``writes``: those that it took over HTTP. ``write_faults``: by host, how it answers these:
     ``error``, ``error_after`` it has made the write, ``hang`` or ``hang_after``.
     """
 
@@ -68,12 +68,13 @@ class Members(Cluster):
     async def _handle(self, host, application, request):
         if application or request.method == "GET" or request.path.endswith("/validate"):
             return await super()._handle(host, application, request)
-        self.writes.append(f"{request.method} {request.path}")
-        fault = self.write_faults.get(host)
-        if fault is None:
-            return await super()._handle(host, application, request)
-        if fault.endswith("_after"):
-            await super()._handle(host, application, request)
+        fault = self.write_faults.get(host) or ""
+        if not fault or fault.endswith("_after"):
+            response = await super()._handle(host, application, request)
+            if response.status < 300:  # not the invalid request that tests a key's role
+                self.writes.append(f"{request.method} {request.path}")
+            if not fault:
+                return response
         while fault.startswith("hang") and host in self.running:
             await asyncio.sleep(0.5)
         return problem(500, "Promise timed out after 10000ms", request.path)
