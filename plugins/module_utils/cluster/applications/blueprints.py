@@ -57,11 +57,6 @@ class Slice:
         """The minimum without what the collection has added. Only this one refuses."""
         return min(self.minimum, self.default_minimum or self.minimum)
 
-    @property
-    def is_held(self) -> bool:
-        """Whether the collection has raised the minimum, to keep the autoscaler from the slice."""
-        return self.minimum > self.own_minimum
-
     def with_count(self, count: int) -> Slice:
         """Return it with another count. A minimum that the user has written stays."""
         scaled = replace(self, instances=count, written_instances=self.own_instances)
@@ -113,9 +108,6 @@ class Floor:
     minimum: int = 1
     holds_counts: bool = True  # whether a count is also the minimum
     counts_drift: bool = False  # whether the autoscaler changes counts without a real load
-
-    def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[Finding]:
-        return few_instances(artifact, instances, minimum or 0)
 
 
 def few_instances(artifact: str, instances: int, minimum: int = 0) -> list[Finding]:

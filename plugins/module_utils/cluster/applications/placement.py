@@ -9,7 +9,7 @@ A node runs one instance of a slice at most (docs/product-rc4.md 9).
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
 
 from ...basics.causes import by_cause, with_views
 from ...basics.findings import Finding, about
@@ -23,7 +23,6 @@ LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
 SETTLING = "Waiting for each slice to reach its number of instances."
 # Seconds for which the next slice waits for the start of an instance. A first one may take 10.
 NEXT_SLICE_AFTER = 15.0
-Numbers = Mapping[str, Sequence[int]]  # see wanted_numbers
 
 
 def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:

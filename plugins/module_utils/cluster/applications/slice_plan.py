@@ -21,6 +21,7 @@ from ...basics.findings import Finding, about
 from ...basics.names import base
 from ...basics.waiting import Waited
 from ..look import NO_VIEW, Layout, Look
+from ..members.ids import name_of
 from ..members.refusals import ASK_STATUS
 from ..model import ACTIVE, View
 from ..report import short, some
@@ -306,7 +307,7 @@ def members_away(look: Look) -> list[str]:
     """Say for each member that can take no instance why that is so."""
     in_lists = frozenset[str]().union(*(look.peer_lists[view.id] for view in look.reliable))
     reasons = []
-    for member in sorted(in_lists.difference(look.retired, look.layout.on_duty)):
+    for member in sorted(in_lists.difference(look.layout.on_duty)):
         view = look.view(member)
         if member in look.absent:
             reasons.append(f"{member} is not in the inventory")
@@ -333,15 +334,15 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
     """What the members do not show yet, in words. Empty when the plan is done.
 
     Each must show exactly the wanted instances, all active, with the wanted number and minimum. An
-    instance on a member that does not answer does not count, whatever the others still show
-    (docs/product-rc4.md 3).
+    instance on a member that does not answer does not count, whatever the others still show. They
+    name it by the id of its process (docs/product-rc4.md 3).
     """
     reports = []
     silent = {view.id for view in look.views if not view.answers}
     for view in look.reliable:
         for artifact, count in sorted(plan.wanted.items()):
             here, text = view.placed.get(artifact, []), ""
-            bad = {i.node: "does not answer" for i in here if i.node in silent}
+            bad = {i.node: "does not answer" for i in here if name_of(i.node, silent) in silent}
             bad.update(
                 {i.node: "is %s %s" % (i.state, i.reason) for i in here if i.state != ACTIVE}
             )
@@ -390,7 +391,7 @@ def has_minimum(look: Look, plan: SlicePlan) -> bool:
     )
 
 
-def has_shown_minimum(look: Look, artifacts: Iterable[str], held: object = None) -> bool:
+def has_shown_minimum(look: Look, artifacts: Iterable[str]) -> bool:
     """The same without a change, by the cluster's numbers."""
     plan = _placed(look.layout, [as_shown(look.layout, artifact) for artifact in artifacts])
     return not plan.gone and has_minimum(look, plan)

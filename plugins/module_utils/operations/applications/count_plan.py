@@ -74,7 +74,7 @@ def rule_of(params: Options) -> CountRule:
 def count_members(look: Look) -> int:
     """Count the members, also those that are down. The inventory may have further hosts."""
     listed = {member for view in look.reliable for member in view.core_nodes}
-    return len(listed.difference(look.retired) or look.ids)
+    return len(listed or look.ids)
 
 
 def plan_counts(

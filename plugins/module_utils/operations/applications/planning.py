@@ -72,7 +72,9 @@ def plan_blueprint(
         differences = [Change(plan.id, "other settings than slices")]
         plan = replace(plan, step="apply", differences=differences)
     plan = _if_writable(session, plan)
-    return _validated(session, plan, blueprint) if plan.applies else plan
+    # A member validates only for a key that may also apply.
+    lacks_role = any(refusal.code == "key" for refusal in plan.refusals)
+    return _validated(session, plan, blueprint) if plan.applies and not lacks_role else plan
 
 
 def compare_blueprint(

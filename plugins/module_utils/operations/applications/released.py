@@ -123,10 +123,6 @@ def kept_file(session: Session, document: Document) -> Blueprint | None:
     return file if file and file.counts == document.slices else None
 
 
-def read_held_slices(session: Session) -> None:
-    return None
-
-
 def keep_file(session: Session, identity: str, text: str) -> None:
     """Store the file of a blueprint for saved states. An empty text removes it."""
     why = "the API does not return the whole file"

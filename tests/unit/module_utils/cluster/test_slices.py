@@ -233,11 +233,12 @@ def test_it_is_true_only_in_every_view():
         assert len(lacks(cluster(*views), plan)) == 1 and "view of n3" in lacks(cluster(*views), plan)[0]
 
 
-def test_an_instance_on_a_member_that_does_not_answer_is_none():
-    active = (Instance(CART, "n1", "ACTIVE"), Instance(CART, "n3", "ACTIVE"))
+@pytest.mark.parametrize("shown_as", ["n3", "n3-1"])
+def test_an_instance_on_a_member_that_does_not_answer_is_none(shown_as):
+    active = (Instance(CART, "n1", "ACTIVE"), Instance(CART, shown_as, "ACTIVE"))
     views = [member(n, THREE, targets={CART: 2}, instances=active) for n in THREE[:2]] + [gone("n3")]
     found = lacks(cluster(*views), made_plan(blueprints.Slice(CART, 2, 0)))
-    assert len(found) == 1 and "1 of 2 active (n3 does not answer)" in found[0]
+    assert len(found) == 1 and f"1 of 2 active ({shown_as} does not answer)" in found[0]
 
 
 def test_a_minimum_that_is_not_shown_is_not_true():

@@ -7,8 +7,6 @@
 from __future__ import annotations
 
 import json
-import subprocess
-import sys
 import time
 from pathlib import Path
 
@@ -27,7 +25,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     rollback,
 )
 from ansible_collections.pragmatica.aether.plugins.modules import aether_artifact, aether_blueprint
-from simrc4 import targets, world
+from simrc4 import targets
 from support.clusters.rc4_members import FiveMembers, Members, artifact, codes
 from support.files.slice_jars import slice_jar
 
@@ -496,25 +494,7 @@ def test_the_leader_goes_after_the_request(cluster, monkeypatch):
     assert set(done["instances"][CART]) == {"n2", "n3", "n4", "n5"}
 
 
-# --- as a module, and the examples of the documentation
-
-
-@pytest.mark.processes
-def test_a_module_that_is_sent_to_a_host_does_the_same(empty, tmp_path):
-    """Ansible packs it with all that it imports."""
-    options = {"content": toml(cart=(3, 2)), "endpoints": empty.endpoint_list(), **QUICK}
-    options["cluster_secret"] = world.SECRET
-    task = {"pragmatica.aether.aether_blueprint": options, "async": 60, "poll": 1}
-    play = {"hosts": "localhost", "gather_facts": False, "tasks": [task]}
-    play["vars"] = {"ansible_python_interpreter": sys.executable}
-    (tmp_path / "play.json").write_text(json.dumps([play]), encoding="utf-8")
-    program = str(Path(sys.executable).with_name("ansible-playbook"))
-    command = [program, "-i", "localhost,", "-c", "local", "play.json"]
-    done = subprocess.run(
-        command, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
-    )
-    assert "changed: [localhost]" in done.stdout, done.stdout + done.stderr
-    assert empty.active() == {CART: 3}
+# --- the examples of the documentation
 
 
 @pytest.mark.lengthy

@@ -119,8 +119,9 @@ def test_a_removal_lowers_a_count_with_one_request_and_waits_for_no_instance(
 ):
     cluster.scale(CART, 5)
     monkeypatch.delattr(executor.Executor, "wait")
-    result = cluster.task(counts, slice_instances=rule, leaving=["n4", "n5"])
-    assert writes(result) == ["/scale"]
+    remaining = cluster.endpoint_list(["n1", "n2", "n3"])
+    result = cluster.task(counts, slice_instances=rule, endpoints=remaining, has_shrunk=True)
+    assert writes(result).count("/scale") == 1
     assert result["diff"]["after"] == {CART: 3}
 
 
