@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: _aether_copies_info
 short_description: Private - find the damaged copies of partitions on a host
 description:
-  - Reads the names and sizes of the logs of a node of 1.0.0-rc4. Run it as root.
+  - Reads the names and sizes of the logs of a node. Run it as root.
 options:
   data_dir:
     description: The node's data folder.

@@ -15,8 +15,9 @@ module: aether_drain
 short_description: Drain a node, or put it back on duty
 version_added: 0.1.0
 description:
-  - Takes one member out of service, so that you can do maintenance on it. The member leaves the load
-    balancer and finishes its requests. B(Then its process ends), and its slices start on other members.
+  - Takes one member out of service, so that you can do maintenance on it. The member leaves the
+    load balancer and finishes its requests. B(Then its process ends), and its slices start on
+    other members.
   - Afterwards, O(state=active) starts a new process, and waits until that is a member.
   - The task refuses a drain if the cluster would lose its majority, or while a copy of an entity, a
     stream or a durable topic is missing.
@@ -56,8 +57,8 @@ options:
   hold:
     description:
       - V(true) keeps the node stopped until O(state=active), even over a reboot.
-      - Use V(false) if your next task restarts the service. Otherwise the node starts again by itself
-        after 200 s. The leader keeps running until you restart it.
+      - Use V(false) if your next task restarts the service. Otherwise the node starts again by
+        itself after 200 s. The leader keeps running until you restart it.
     type: bool
     default: true
   timeout:
@@ -122,8 +123,8 @@ failure:
   description:
     - For branching on a failure, C(kind) and what belongs to it, such as C(refusals) with C(code),
       C(sentence) and C(option).
-    - C(kind) is C(refused), C(bad_input), C(busy), C(not_changed), C(not_present), C(still_present),
-      or the code of a copy that is missing or damaged.
+    - C(kind) is C(refused), C(bad_input), C(busy), C(not_changed), C(not_present),
+      C(still_present), or the code of a copy that is missing or damaged.
   returned: on failure
   type: dict
   sample:

@@ -27,8 +27,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.i
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.identities import (
-    identity_of,
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    identities,
 )
 
 from support.plays.rc4_plays import Site
@@ -102,7 +102,7 @@ class Machines(Site):
     def check_new_hosts(self, plan):
         """As the role aether_preflight, which refuses the unit of another member there."""
         hosts = read_hosts(self.hosts())
-        everyone = [identity_of(host) for host in hosts]
+        everyone = [identities.identity_of(host) for host in hosts]
         for own in everyone:
             if own.wanted in plan["new"] and own.differs:
                 raise AetherError("preflight", explain(own, everyone))

@@ -171,12 +171,6 @@ class Copies:
         damaged = {c.member for p in self.partitions for c in p.copies if c.state == DAMAGED}
         return sorted(member for member in damaged if not self.blocking_stop_of(member))
 
-    @property
-    def is_undecided(self) -> bool:
-        """Whether a copy may yet turn out good or damaged, or an owner may yet start to serve."""
-        is_open = any(c.state in (NEW, BEHIND) for p in self.partitions for c in p.copies)
-        return is_open or any(p.trouble and p.owner in self.live for p in self.partitions)
-
 
 def _as_findings(faults: Iterable[tuple[Partition, Fault]]) -> list[Finding]:
     """Make one finding for all partitions of a stream that have the same fault."""

@@ -43,7 +43,6 @@ class WantedNode:
     has_keys: bool = False
     readable_passwords: Sequence[str] = ()  # settings that Aether shows to callers below ADMIN
     environment: Sequence[str] = ()
-    enabled: bool = True
     ports: Mapping[str, int] = field(default_factory=dict)
     user: str = ""
     group: str = ""
@@ -108,16 +107,6 @@ class Host:
     not_seen: str = ""  # why it is not compared
     state: HostState = field(default_factory=HostState)
     services: Services = field(default_factory=Services)
-
-    def __getattr__(self, name):  # TEMPORARY
-        gone = dict(retired=False, adoption=None, wanted_generation="", certificate_problem="")
-        for part in (
-            gone,
-            *(vars(vars(self)[n]) for n in ("settings", "problems", "services") if n in vars(self)),
-        ):
-            if name in part:
-                return part[name]
-        raise AttributeError(name)
 
     @property
     def wants_tls(self) -> bool:

@@ -33,7 +33,6 @@ class Want:
     phase: str = ""  # of the interrupted full restart that this one resumes
     recover: bool = False
     trial_seconds: float = 0.0
-    last_ids: Sequence[str] = ()  # TEMPORARY
 
 
 @dataclass(frozen=True)
@@ -75,36 +74,8 @@ class Before:
     ran: tuple[str, ...] = ()  # the slices that ran before the first step
 
 
-# TEMPORARY: the flat form of a step, until nothing uses it.
-PREPARE, FINISH, EARLY_PLAY = "prepare", "finish", 0
-_GONE = dict(
-    drain=False,
-    numbers={},
-    has_short_list=False,
-    precedes_stop=False,
-    most_instances=0,
-    raised_counts={},
-    skips_drain=False,
-    is_urgent=False,
-    precedes_urgent=False,
-    disk_lists={},
-    endpoints=(),
-)
-
-
-class _Flat(type):
-    def __call__(cls, *args, **given):
-        from dataclasses import replace
-
-        for name, kind in (("start", Start), ("before", Before)):
-            flat = {f.name: given.pop(f.name) for f in fields(kind) if f.name in given}
-            if flat:
-                given[name] = replace(given.get(name, kind()), **flat)
-        return super().__call__(*args, **{k: v for k, v in given.items() if k not in _GONE})
-
-
 @dataclass(frozen=True)
-class Step(metaclass=_Flat):
+class Step:
     """One change of one node.
 
     ``action``: ``form`` starts a founder of a new cluster. ``join`` starts a node beside running
@@ -128,16 +99,6 @@ class Step(metaclass=_Flat):
     start: Start = Start()
     before: Before = Before()
 
-    def __getattr__(self, name):  # TEMPORARY
-        for part in (
-            _GONE,
-            vars(vars(self).get("start", Start())),
-            vars(vars(self).get("before", Before())),
-        ):
-            if name in part:
-                return part[name]
-        raise AttributeError(name)
-
     @property
     def running_after(self) -> tuple[str, ...]:
         others = tuple(node for node in self.before.running if node != self.node)
@@ -146,7 +107,6 @@ class Step(metaclass=_Flat):
     def as_data(self) -> Data:
         """Return the step as tasks read it: with the fields of its two parts beside its own."""
         flat = {**vars(self), **vars(self.start), **vars(self.before)}
-        flat.update(_GONE)  # TEMPORARY
         del flat["start"], flat["before"]
         return {k: list(v) if isinstance(v, tuple) else v for k, v in flat.items()}
 

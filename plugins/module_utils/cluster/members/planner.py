@@ -50,10 +50,10 @@ NOT_FORMED = "The cluster is down: its nodes run, but have not formed it. So the
 FORMING = ("start", "upgrade", "add", "remove", "full_restart")
 
 
-def plan_members(look: Look, want: Want, observed: Observed | None = None) -> Plan:
+def plan_members(look: Look, want: Want, observed: Observed) -> Plan:
     """Return the steps from the processes that run now to what the operator asked for."""
     try:
-        return Planner(Situation(look, want, observed or Observed(last_ids=want.last_ids))).plan()
+        return Planner(Situation(look, want, observed)).plan()
     except Refused as refused:
         return Plan(want.change, refusals=refused.args)
 

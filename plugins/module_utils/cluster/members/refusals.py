@@ -15,7 +15,6 @@ from .seats import Seats
 from .situation import Situation
 from .step_refusals import refusal
 
-SMALLEST, MOST = 3, 15  # TEMPORARY
 FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
 # Ends a refusal whose remedy depends on the state of the members. A plan puts that remedy in its
 # place (operations/members/plan/refusal_advice.py).

@@ -32,7 +32,6 @@ class Former:
     enabled: bool
     at: float
     has_launcher: bool = False
-    api: str = ""  # TEMPORARY
 
     @property
     def peers(self) -> tuple[str, ...]:
@@ -53,7 +52,7 @@ class RollbackStep(Step):
 
 
 def plan_rollback(
-    noted: Mapping[str, Former], usable: Collection[str], used_ids: Iterable[str] = ()
+    noted: Mapping[str, Former], usable: Collection[str], used_ids: Iterable[str]
 ) -> list[RollbackStep]:
     """Return the starts, in the order of the previous peer list and with fresh ids.
 

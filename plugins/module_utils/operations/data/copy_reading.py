@@ -17,7 +17,6 @@ from weakref import WeakKeyDictionary, proxy
 
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.reading import COUNT, FLAG, LARGEST, MOST_NODES, WHOLE, Fields, Form, below, read
-from ...basics.waiting import Polled
 from ...cluster.data.copies import (
     AT_RISK,
     BEHIND,
@@ -52,7 +51,6 @@ NOT_TAKEN_OVER = "has not taken it over"
 PROBATION = 30.0
 STALLED = 35.0
 YOUNG_MEMBER = 60  # seconds of uptime in which it gets its seat and its copies, and is on probation
-DECISION_TIMEOUT = STALLED + 10.0
 
 Place = tuple[str, int]  # a stream, and the number of a partition
 
@@ -324,18 +322,3 @@ _watches: WeakKeyDictionary[Session, CopyWatch] = WeakKeyDictionary()
 def watch_of(session: Session) -> CopyWatch:
     """Return the one watch of a session."""
     return _watches.setdefault(session, CopyWatch(proxy(session)))
-
-
-def decided_copies(session: Session, look: Look) -> Copies:
-    """Poll until each copy is good or damaged, but no longer than that takes to tell."""
-    watch = watch_of(session)
-    polls = [watch.poll(look)]
-
-    def poll() -> Polled:
-        polls.append(watch.poll(session.observe()))
-        sentences = [finding.problem for finding in polls[-1].findings()]
-        return not polls[-1].is_undecided, " ".join(sentences[:1])
-
-    if polls[0].is_undecided:
-        session.wait(poll, DECISION_TIMEOUT, purpose="Waiting to see whether a copy is damaged.")
-    return polls[-1]

@@ -21,7 +21,7 @@ from ..via_leader import key_refusals
 
 ARGUMENT_SPEC: Data = {
     **options("dict", hosts=[]),
-    **options(allow_even=False, leaving=[], accept=[]),
+    **options(leaving=[], accept=[]),
     **options(key_role=KEY_ROLES, on_errors=("fail", "report")),
 }
 

@@ -27,11 +27,10 @@ def moved_members(hosts: Sequence[Host]) -> list[str]:
     return sorted({node for host in hosts for node, _place in former_entries(host, hosts)})
 
 
-def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
-    """Map each member with a new address to the one at which a running node looks for it."""
-    if not host.state.active:
-        return {}
-    return dict(former_entries(host, hosts))
+def former_own_address(host: Host) -> str:
+    """Return the ADDRESS:PORT that a running node has instead of the inventory's. Else empty."""
+    places = dict(former_entries(host, [host])) if host.state.active else {}
+    return places.get(host.id, "")
 
 
 def former_host(node: str, hosts: Sequence[Host]) -> str:

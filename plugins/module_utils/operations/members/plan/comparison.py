@@ -23,7 +23,7 @@ from ....saving.saved import newer_format
 from ...applications.slice_jars import Stock, stock_of
 from ...session import Session
 from ..step.start import is_api_open
-from .addresses import former_addresses, running_peers
+from .addresses import former_own_address
 from .changed_settings import unfit_settings
 from .identities import identity_of
 
@@ -50,13 +50,12 @@ CONVERT = "One full_restart, with a downtime, or one switchover converts the clu
 class Comparison:
     """``findings``: each about its ``node``, whose name the sentence lacks; see ``merged``.
 
-    ``lost_jars``: why no member may restart. ``moved``: members that a peer list has at a former
-    address. ``unfit``: what is wrong with the settings that a start of ``node`` would change.
+    ``lost_jars``: why no member may restart. ``unfit``: what is wrong with the settings
+    that a start of ``node`` would change.
     """
 
     findings: Sequence[Finding] = ()
     lost_jars: Sequence[Finding] = ()
-    moved: Sequence[str] = ()
     unfit: Sequence[Finding] = ()
 
 
@@ -69,7 +68,7 @@ def compare(
     ours = [host for host in compared if host.id not in {f.node for f in strange}]
     # No restart helps a host with another node, and its address may be the mistake.
     known = [host for host in hosts if not identity_of(host).differs]
-    moved = sorted({node for host in ours for node in _outdated_addresses(host, known)})
+    moved = [host for host in ours if host in known and former_own_address(host)]
     found = [finding for host in ours for finding in differences(host, known, len(moved))]
     found += [finding for host in ours for finding in of_access(session, look, host)]
     stock = Stock()
@@ -80,7 +79,7 @@ def compare(
         stock = stock_of(session, look, [h for h in hosts if h.id in nodes], restarting, places)
     lost_jars = [_explained(refusal, found) for refusal in stock.refusals]
     unfit = [finding for host in compared for finding in unfit_settings(host)]
-    return Comparison([*strange, *of_jars(stock), *found], lost_jars, moved, unfit)
+    return Comparison([*strange, *of_jars(stock), *found], lost_jars, unfit)
 
 
 def _explained(refusal: Finding, findings: Sequence[Finding]) -> Finding:
@@ -134,24 +133,17 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     if state.lacks_adapter:  # all else that differs changes with it
         yield Finding("no_adapter", NO_ADAPTER, node=node, remedy=CONVERT)
         return
-    for other, place in _outdated_addresses(host, hosts).items():
-        text = "the peer list has %s at an old address, %s." % (other, place)
+    # Each playbook renews the launcher's list of members. Only the own address is in the unit.
+    if place := former_own_address(host):
+        text = f"the peer list has {node} at an old address, {place}."
         # No member can restart alone while most of them are hard to reach.
         is_most = moved >= majority(len(hosts))
         yield Finding("former_addresses" if is_most else "former_address", text, node=node)
-    if not state.enabled and host.wanted.enabled:
+    if not state.enabled:
         yield Finding("not_enabled", "the service does not start at boot.", node=node)
     # A restart does not help against a drop-in.
     if not any(finding.code == "overridden" for finding in overriding):
         yield from (Finding("not_applied", text, node=node) for text in not_applied(host))
-
-
-def _outdated_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
-    """Find those that only a restart corrects. Each playbook renews the list of a launcher."""
-    former = former_addresses(host, hosts)
-    if host.state.has_launcher:  # only its own address is in its unit
-        return {node: place for node, place in former.items() if node == host.id}
-    return former
 
 
 def of_services(host: Host) -> Iterator[Finding]:
@@ -164,7 +156,7 @@ def of_services(host: Host) -> Iterator[Finding]:
             advice = f"For a keeper that you do not want, set aether_keeper: false. {advice}"
         text = f"a service is masked. {advice}"
         yield Finding("masked", text, node=host.id)
-    if state.keeper_disabled and state.active and host.wanted.enabled:
+    if state.keeper_disabled and state.active:
         yield Finding("keeper_disabled", "the keeper does not start at boot.", node=host.id)
 
 
@@ -280,8 +272,6 @@ def not_applied(host: Host) -> Iterator[str]:
     state = host.state
     of_arguments = list(_other_arguments(host))
     yield from of_arguments
-    if not state.has_launcher and sorted(running_peers(host)) != sorted(state.peers):
-        yield "the process has another peer list than its unit."
     if state.release != release_of(host):
         yield "the next start changes the build to %s." % state.release
     settings = _other_settings(host)

@@ -77,7 +77,3 @@ def is_outdated(host: Host) -> bool:
     """Whether the node runs another release than the inventory names, or starts with one next."""
     releases = {release_of(host), host.state.release}
     return bool(host.settings.wanted_release) and releases != {host.settings.wanted_release}
-
-
-def disk_lists(hosts):  # TEMPORARY
-    return {}

@@ -30,9 +30,7 @@ def with_next_leader(session: Session, look: Look, replaced: str) -> Look:
     return replace(look, views=tuple(views))
 
 
-def its_stop(
-    replaced: str, in_sync: Collection[str], steps: object = None
-) -> Step:  # TEMPORARY steps
+def its_stop(replaced: str, in_sync: Collection[str]) -> Step:
     """Make the stop on the old host, which comes before the steps of the plan."""
     running = tuple(sorted({replaced, *in_sync}))
     reason = f"{replaced} stops for good on its old host, before its successor starts."

@@ -42,8 +42,6 @@ from .later_refusals import refused_later
 from .lost_data import data_lost_by
 from .new_access import changes_for_clients
 from .old_member import after_its_stop, its_stop
-from .ordering import PASSING as PASSING  # TEMPORARY
-from .ordering import PATIENCE as PATIENCE  # TEMPORARY
 from .ordering import find_order
 from .other_releases import april_builds, later_releases, other_releases
 from .plan_checks import interrupted, obstacles, overloaded_by, too_busy
@@ -61,13 +59,6 @@ ARGUMENT_SPEC: Data = {
     **options(remove=[], remove_dead=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
     **options(allow_overload=False, differing=[], order=[]),
-    **options(
-        allow_even=False,
-        allow_small=False,
-        allow_large=False,
-        keep_lists=False,
-        new_node_first=False,
-    ),  # TEMPORARY
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
     **options(command="ansible-playbook", allow_data_loss=False),
     **options("path", state_dir=""),
@@ -213,14 +204,6 @@ def _as_data(
     limited = left_out_by_limit(hosts)
     return {
         "change": want.change,
-        **dict(
-            api="rc4",
-            generation="rc4",
-            fallback=[],
-            retired=[],
-            counts_first={},
-            skips_drains=not active_counts(look),
-        ),  # TEMPORARY
         "at": time.time(),
         "steps": [step.as_data() for step in plan.steps],
         "members": [name for name in look.ids if name not in want.remove],

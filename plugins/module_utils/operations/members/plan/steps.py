@@ -22,11 +22,7 @@ from .previous_build import changed_builds
 UPGRADES = ("upgrade", "full_restart")
 
 
-def steps_for(*args):  # TEMPORARY
-    return _steps_for(*args[-4:])
-
-
-def _steps_for(
+def steps_for(
     order: Sequence[Step], look: Look, want: Want, hosts: Sequence[Host]
 ) -> tuple[Step, ...]:
     """Add to each step its place in the plan, how its node starts, and what runs before it."""
@@ -103,10 +99,6 @@ def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) 
     if running and current not in running:
         return mode(running)
     return (named or current) if forms and not running else (current or named)
-
-
-def generation_to_start(*args):  # TEMPORARY
-    return "rc4"
 
 
 def _source(release: str, node: Host, hosts: Sequence[Host]) -> str:

@@ -28,7 +28,6 @@ ARGUMENT_SPEC = {
     **options(state=("out", "in"), wait=True, new=False),
     **options("dict", notes=[]),
 }
-STAYS_IN = ("last_in_balancer", "not_in_balancer")  # codes with which leaving is refused
 OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
 
 

@@ -38,8 +38,6 @@ ARGUMENT_SPEC: Data = {
     "allow": {"type": "list", "elements": "str", "choices": ALLOWABLE, "default": []},
     "hold": {"type": "bool", "default": True},
     "timeout": {"type": "float"},
-    "intent_path": {"type": "path"},  # TEMPORARY
-    "intents": {"type": "list", "elements": "dict", "default": []},  # TEMPORARY
 }
 OPTION_RULES = {"required_if": [("state", "drained", ["name"]), ("state", "active", ["name"])]}
 NEEDS_HOST = (

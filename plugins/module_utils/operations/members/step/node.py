@@ -39,7 +39,6 @@ ARGUMENT_SPEC: Data = {
     "earlier": {"type": "list", "elements": "str", "default": [], "aliases": ["peers"]},
     "service": {"type": "dict", "default": {}},
     "step": {"type": "dict", "default": {}},
-    "attempts": {"type": "int", "default": 8},  # TEMPORARY
     "trial_seconds": {"type": "float", "default": 0.0},
     "check_path": {"type": "str"},
     "check_headers": {"type": "dict", "no_log": True},

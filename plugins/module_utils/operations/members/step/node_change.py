@@ -12,14 +12,12 @@
 from __future__ import annotations
 
 import time
-from dataclasses import replace
 
 from ....basics.errors import AetherError, Data, Options
 from ....basics.waiting import Waited
 from ....cluster.applications.placement import active_counts
 from ....cluster.members.launch_rules import FOUNDERS
 from ....cluster.members.member_step import MemberStep
-from ....cluster.members.plan import Step
 from ....cluster.members.refusals import found
 from ....cluster.members.seats import Seats
 from ....cluster.members.step_refusals import refusal
@@ -47,8 +45,8 @@ class NodeChange:
         self.params = params
         self.session = session
         self.name = params["name"]
-        self.step = replace(Step.from_data(params["step"]), node=self.name)
         self.member_step = MemberStep.from_data({**params["step"], "node": self.name})
+        self.step = self.member_step.planned
         demanded = self.step.peers if self.step.count else session.demanded
         self.process = MemberProcess(session, self.name, demanded)
         self.timeout = max(params["timeout"] or 0.0, settling.SEAT_TIMEOUT)

@@ -16,11 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.data.cop
     Partition,
     names_of_streams,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.data.copy_reading import (
-    PROBATION,
-    STALLED,
-    CopyHistory,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.data import copy_reading
 
 MEMBERS = frozenset(["n1", "n2", "n3"])
 OLD = dict.fromkeys(MEMBERS, 3600)
@@ -108,21 +104,21 @@ def state_on_n3(history, now, state, uptimes=OLD, **fields):
 
 @pytest.mark.parametrize(("offset", "state"), [(0, DAMAGED), (1, BEHIND)])
 def test_a_copy_is_damaged_if_it_makes_no_progress(offset, state):
-    history = CopyHistory()
+    history = copy_reading.CopyHistory()
     assert state_on_n3(history, 0, BEHIND) == BEHIND
-    assert state_on_n3(history, STALLED, BEHIND, offset=offset) == state
+    assert state_on_n3(history, copy_reading.STALLED, BEHIND, offset=offset) == state
 
 
 @pytest.mark.parametrize(("records", "state"), [(10, GOOD), (11, NEW)])
 def test_a_new_copy_is_on_probation_if_its_partition_is_written(records, state):
-    history = CopyHistory()
+    history = copy_reading.CopyHistory()
     state_on_n3(history, 0, BEHIND)
     assert state_on_n3(history, 1, GOOD, records=records) == state
-    assert state_on_n3(history, 1 + PROBATION, GOOD, records=12) == GOOD
+    assert state_on_n3(history, 1 + copy_reading.PROBATION, GOOD, records=12) == GOOD
 
 
 @pytest.mark.parametrize(("uptime", "state"), [(10, NEW), (3600, GOOD)])
 def test_a_new_watch_knows_a_new_copy_by_its_member(uptime, state):
-    history = CopyHistory()
+    history = copy_reading.CopyHistory()
     state_on_n3(history, 0, GOOD, {**OLD, "n3": uptime})
     assert state_on_n3(history, 1, GOOD, records=11) == state

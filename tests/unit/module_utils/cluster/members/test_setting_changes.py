@@ -5,13 +5,12 @@
 """The names of the settings that the start of a stopped node changes."""
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members import (
+    setting_changes,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import (
     Host,
     WantedNode,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.setting_changes import (
-    OF_OTHER_PLAYS,
-    of_next_start,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.description import (
     setting_digests,
@@ -21,13 +20,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.desc
 def sentences(path, before, after):
     state = HostState(setting_digests={path: setting_digests(path, before)})
     wanted = WantedNode(setting_digests={path: setting_digests(path, after)})
-    return of_next_start(Host(state=state, wanted=wanted))
+    return setting_changes.of_next_start(Host(state=state, wanted=wanted))
 
 
 def test_arguments_are_named_without_the_peer_list():
     before = 'ExecStart=java -Xmx1g "-Dmotto=a b" --peers=n1:a:1'
     after = "ExecStart=java -Xmx2g --peers=n1:a:1,n2:b:1"
-    expected = ["the start removes -Dmotto; changes -Xmx.", OF_OTHER_PLAYS]
+    expected = ["the start removes -Dmotto; changes -Xmx.", setting_changes.OF_OTHER_PLAYS]
     assert sentences("aether.service", before, after) == expected
     assert sentences("aether.service", before, before) == []
 

@@ -16,9 +16,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     Settings,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.applying import (
-    change_for,
-    in_order,
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    applying,
 )
 
 THREE = ("n1", "n2", "n3")
@@ -54,11 +53,11 @@ DOWN = host(active=False)
     ],
 )
 def test_the_most_urgent_change_is_chosen(hosts, change):
-    assert change_for(hosts, removes=False) == change
+    assert applying.change_for(hosts, removes=False) == change
 
 
 def nodes_in_order(*steps):
-    return [step.node for step in in_order(steps, LOOK, THREE)]
+    return [step.node for step in applying.in_order(steps, LOOK, THREE)]
 
 
 def test_plain_restarts_follow_the_play():

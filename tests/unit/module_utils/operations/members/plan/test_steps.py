@@ -8,9 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.steps import (
-    release_to_start,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import steps
 
 OLD, MID, NEW = "aaaaaaaaaaaa", "bbbbbbbbbbbb", "cccccccccccc"
 
@@ -44,9 +42,9 @@ CUT_OFF = host(OLD, NEW, runs=False, was_member=True)
 )
 def test_only_an_upgrade_changes_the_release(verb, node, others, expected):
     forms = not any(one.state.active for one in [node, *others])
-    assert release_to_start(node, [node, *others], verb, forms) == expected
+    assert steps.release_to_start(node, [node, *others], verb, forms) == expected
 
 
 def test_with_a_limit_the_other_hosts_are_unknown():
     node, unknown = host(OLD, NEW, runs=False), Host()
-    assert release_to_start(node, [node, unknown], "start", forms=False) == OLD
+    assert steps.release_to_start(node, [node, unknown], "start", forms=False) == OLD

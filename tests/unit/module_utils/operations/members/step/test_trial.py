@@ -8,9 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.answers import (
-    Answered,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import answers
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.member_load import Load
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
@@ -25,12 +23,12 @@ from support.clusters.fakes import parameters
 THREE = ["n1", "n2", "n3"]
 
 
-def answers(member, seconds, problem="", count=10):
-    return [Answered(float(at), member, seconds, problem) for at in range(count)]
+def answered(member, seconds, problem="", count=10):
+    return [answers.Answered(float(at), member, seconds, problem) for at in range(count)]
 
 
 def test_slow_answers():
-    told = [*answers("n1", 0.01), *answers("n2", 0.02), *answers("n3", 0.9)]
+    told = [*answered("n1", 0.01), *answered("n2", 0.02), *answered("n3", 0.9)]
     assert trial.slower("n3", told) == (
         "n3 answers worse than the others: an answer takes 900 ms (others: 15 ms)"
     )
@@ -38,7 +36,7 @@ def test_slow_answers():
 
 
 def test_failed_answers():
-    told = [*answers("n1", 0.01), *answers("n2", 0.01, "500 broken")]
+    told = [*answered("n1", 0.01), *answered("n2", 0.01, "500 broken")]
     assert trial.slower("n2", told) == (
         "n2 answers worse than the others: 10 of 10 requests failed (500 broken; others: 0 of 10)"
     )
