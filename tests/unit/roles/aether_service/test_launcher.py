@@ -45,6 +45,7 @@ def started_ids(site, host):
 # --- a member returns by itself
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("name", ["n1", "n3"], ids=["leader", "follower"])
 def test_a_node_that_crashes_has_a_seat_within_a_minute_each_time(formed, name):
     site = formed()
@@ -56,6 +57,7 @@ def test_a_node_that_crashes_has_a_seat_within_a_minute_each_time(formed, name):
     assert site.touched == [] and site.world.witness.spans == []
 
 
+@pytest.mark.lengthy
 def test_two_of_five_return_after_a_reboot(formed):
     site = formed(5)
     site.reboot("n1", "n4")
@@ -94,6 +96,7 @@ def test_a_node_starts_only_after_the_leader_has_given_up_its_previous_process(f
     assert "n3 waits: the leader does not show n3-1 as dead." in site.world.unit("n3").journal
 
 
+@pytest.mark.lengthy
 def test_a_minority_that_is_cut_off_starts_no_second_cluster(formed):
     site = formed(7)
     minority = ["n1", "n2", "n3"]
@@ -120,6 +123,7 @@ def test_the_peers_of_a_joiner_are_the_live_members(rules, reports):
     }
 
 
+@pytest.mark.lengthy
 def test_a_member_that_does_not_answer_is_no_peer(formed):
     site = formed(5)
     site.world.switch("n2", hang=True)
@@ -143,6 +147,7 @@ def test_the_wait_doubles_up_to_five_minutes(rules):
     assert [rules.backoff(count) for count in (0, 1, 2, 3, 6, 5000)] == [0, 10, 20, 40, 300, 300]
 
 
+@pytest.mark.lengthy
 def test_a_joiner_without_a_seat_is_ended_and_waits_longer_each_time(formed, rules):
     site = formed(never_swaps=True, keeps_surplus=True)
     world = site.world
@@ -160,6 +165,7 @@ def test_a_joiner_without_a_seat_is_ended_and_waits_longer_each_time(formed, rul
     assert site.is_whole() and world.unit("n3").history.failures == 0
 
 
+@pytest.mark.lengthy
 def test_a_playbook_ends_the_wait(formed):
     site = formed()
     site.world.unit("n3").config = "this is no TOML\n"
@@ -170,6 +176,7 @@ def test_a_playbook_ends_the_wait(formed):
     assert site.is_whole() and site.world.now - began < 60
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("has_history", [True, False])
 def test_a_joiner_with_a_damaged_copy_is_ended(formed, has_history):
     site = formed()
@@ -187,6 +194,7 @@ def test_a_joiner_with_a_damaged_copy_is_ended(formed, has_history):
 # --- rule 4: a hold
 
 
+@pytest.mark.lengthy
 def test_nothing_starts_while_the_launcher_is_held(formed):
     site = formed()
     unit = site.world.unit("n3")
@@ -207,6 +215,7 @@ def cut_power(site, agreeing):
     site.reboot(*site.names)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("size", [3, 5])
 def test_the_cluster_forms_again_if_every_keeper_agrees(formed, size):
     site = formed(size)
@@ -218,6 +227,7 @@ def test_the_cluster_forms_again_if_every_keeper_agrees(formed, size):
     assert not site.world.get("n1", "/cluster/topology/auto-heal")["enabled"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("refusing", ["n1", "n3", "n5"])
 def test_the_cluster_waits_for_a_person_if_one_keeper_does_not_agree(formed, refusing):
     site = formed(5)

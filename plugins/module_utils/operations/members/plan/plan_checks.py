@@ -11,7 +11,6 @@ from dataclasses import replace
 
 from ....api.client import EndpointTrouble
 from ....api.deadlines import leave
-from ....basics.errors import AetherError
 from ....basics.findings import LABEL, Finding, Opening, about
 from ....cluster.applications.migrations import in_effect, still_migrating
 from ....cluster.load.capacity import SCALE_SLICE
@@ -25,7 +24,7 @@ from ....cluster.remedies import command_for
 from ....cluster.report import short
 from ....cluster.symptoms import wrong_identity
 from ....host.installed.belonging import names_one_of
-from ....saving import restart_journal, saved
+from ....saving import restart_journal
 from ...session import SHORTEST_LOOK, Session
 from .comparison import is_disk_full
 from .hung_nodes import hung
@@ -131,24 +130,12 @@ def _is_known(node: str, hosts: Sequence[Host], look: Look) -> bool:
     return any(node in view.peers for view in look.answering if view.id in naming)
 
 
-def interrupted(
-    session: Session, look: Look, hosts: Sequence[Host], directory: str
-) -> list[Finding]:
-    """A full restart was interrupted, and the cluster does not have its state.
-
-    ``directory``: where the first release left the state, on the controller that began it.
-    """
+def interrupted(look: Look, hosts: Sequence[Host]) -> list[Finding]:
+    """Refuse a change if a full restart was interrupted, and the cluster lacks its state."""
     if any(view.blueprints for view in look.answering):
         return []
-    try:
-        states = saved.listing(directory) if directory else []
-    except AetherError:  # only full_restart.yml needs the directory
-        states = []
-    urls = [endpoint.url for endpoint in session.endpoints]
-    if run := restart_journal.interrupted_run(hosts):
-        return found(interrupted=run.command)
-    is_known_here = restart_journal.interrupted_here(states, urls)
-    return found(interrupted="full_restart" if is_known_here else "")
+    run = restart_journal.interrupted_run(hosts)
+    return found(interrupted=run.command) if run else []
 
 
 def too_busy(

@@ -112,7 +112,7 @@ def run(params: Options, session: Session) -> Data:
     more: Data = {"warnings": warnings} if warnings else {}
     if want.change != "full_restart":
         if not (order.anew and want.phase):  # else this plan finishes it
-            refusals += interrupted(session, look, hosts, params["state_dir"])
+            refusals += interrupted(look, hosts)
         if steps and look.answering:
             loads = _loads(params, session, look, order, want, hosts)
             more["capacity"], _findings = capacity_report(look, loads, params["profile"])

@@ -83,6 +83,7 @@ def test_other_sizes_are_refused(size):
     assert codes(failure(Site(size).plan)) == ["member_count"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("change", ["upgrade", "full_restart"])
 def test_what_needs_a_new_cluster_announces_the_downtime(formed, change):
     site = formed(5)
@@ -163,6 +164,7 @@ def test_site_waits_for_a_halt_and_forms_anew(formed):
     assert site.ids() == ["n1-2", "n2-2", "n3-2"] and site.is_whole()
 
 
+@pytest.mark.lengthy
 def test_site_stops_no_nodes_that_are_about_to_form():
     site = Site()
     site.cut("n3")
@@ -174,6 +176,7 @@ def test_site_stops_no_nodes_that_are_about_to_form():
 # --- forming and growing
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("size", [3, 5])
 def test_three_members_found_the_cluster_and_the_others_join(size):
     site = Site(size)
@@ -185,6 +188,7 @@ def test_three_members_found_the_cluster_and_the_others_join(size):
     assert not site.world.get("n1", "/cluster/topology/auto-heal")["enabled"]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("new", [["n4", "n5"], ["n4", "n5", "n6", "n7"]], ids=len)
 def test_a_growth_stops_no_member(formed, new):
     site = formed(**WITH_DATA)
@@ -197,6 +201,7 @@ def test_a_growth_stops_no_member(formed, new):
     assert site.touched == new and site.ids()[:3] == previous_ids
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("failing", [0, 1], ids=["first", "second"])
 def test_a_growth_that_fails_closes_its_seats(formed, failing):
     site = formed()
@@ -212,6 +217,7 @@ def test_a_growth_that_fails_closes_its_seats(formed, failing):
     assert site.is_whole() and site.seats() == (5, 5)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("change", ["add", "start"])
 def test_the_next_run_finishes_an_interrupted_growth(formed, change):
     site = formed()
@@ -233,6 +239,7 @@ def test_no_member_stops_while_seats_are_open(formed):
 # --- shrinking
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("leaving", [["n4", "n5"], ["n2", "n3"], ["n1", "n4"]], ids="-".join)
 def test_a_shrink_keeps_the_others_running_and_the_data_whole(formed, leaving):
     site = formed(5, **WITH_DATA)
@@ -248,6 +255,7 @@ def test_a_shrink_keeps_the_others_running_and_the_data_whole(formed, leaving):
     assert set(site.world.running) == set(site.names) and site.world.witness.spans == []
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("dead", [["n4"], ["n4", "n5"]], ids=len)
 def test_a_shrink_removes_dead_members(formed, dead):
     site = formed(5)
@@ -258,6 +266,7 @@ def test_a_shrink_removes_dead_members(formed, dead):
     assert site.is_whole() and site.seats() == (3, 3) and site.world.witness.spans == []
 
 
+@pytest.mark.lengthy
 def test_the_next_run_finishes_an_interrupted_shrink(formed):
     site = formed(5)
     begin(site, "remove", 1, remove=["n2", "n3"])
@@ -276,6 +285,7 @@ def test_a_cluster_that_has_formed_with_five_does_not_shrink():
 # --- replacing and restarting
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("dead", [["n1"], ["n3"], ["n2", "n4"]])
 def test_site_brings_back_members_without_a_downtime(formed, dead):
     site = formed(5)
@@ -284,6 +294,7 @@ def test_site_brings_back_members_without_a_downtime(formed, dead):
     assert site.is_whole() and site.touched == dead and site.world.witness.spans == []
 
 
+@pytest.mark.lengthy
 def test_a_member_comes_back_while_a_later_one_stays_away(formed):
     site = formed(5)
     site.shut_down("n2", "n5")
@@ -294,6 +305,7 @@ def test_a_member_comes_back_while_a_later_one_stays_away(formed):
     assert site.is_whole() and site.touched == ["n2", "n5"]
 
 
+@pytest.mark.lengthy
 def test_a_host_of_another_name_takes_the_seat(formed):
     site = formed()
     site.shut_down("n2")
@@ -317,6 +329,7 @@ def test_a_member_hands_its_seat_over_to_another_host(formed, old):
     assert site.is_whole()
 
 
+@pytest.mark.lengthy
 def test_a_restart_ends_with_the_leader_and_can_be_repeated(formed):
     site = formed(**WITH_DATA)
     site.play("restart")
@@ -333,6 +346,7 @@ def test_a_restart_can_be_limited(formed):
     assert order(site.task(plan_info, change="restart", hosts=hosts)["plan"]) == [("restart", "n2")]
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("drain_never_ends", [False, True])
 def test_a_follower_is_drained_before_its_stop(formed, drain_never_ends):
     site = formed(drain_never_ends=drain_never_ends)
@@ -350,6 +364,7 @@ def test_check_mode_sends_nothing(formed):
     assert all(result["changed"] for result in results) and site.ids() == previous_ids
 
 
+@pytest.mark.lengthy
 def test_new_files_reach_every_member(formed):
     site = formed()
     site.config = "# new\n"
@@ -357,6 +372,7 @@ def test_new_files_reach_every_member(formed):
     assert site.is_whole() and {unit.config for unit in site.world.units.values()} == {"# new\n"}
 
 
+@pytest.mark.lengthy
 def test_files_with_which_a_member_does_not_start_are_rolled_back(formed):
     site = formed()
     site.config = BAD_CONFIG
@@ -380,6 +396,7 @@ def test_no_member_stops_after_another_has_died(formed):
     assert codes(failure(site.step, first)) == ["vacant_seat"] and site.touched == []
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(("change", "remove"), [("restart", []), ("remove", ["n4", "n5"])])
 def test_no_member_stops_without_answers(formed, change, remove):
     site = formed(5)
@@ -389,6 +406,7 @@ def test_no_member_stops_without_answers(formed, change, remove):
     assert codes(failure(site.step, first)) == ["no_majority"] and site.touched == []
 
 
+@pytest.mark.lengthy
 def test_an_id_that_an_earlier_run_has_started_never_starts_again(formed):
     site = formed(never_swaps=True)
     site.shut_down("n3")
@@ -399,6 +417,7 @@ def test_an_id_that_an_earlier_run_has_started_never_starts_again(formed):
     assert len(set(started)) == len(started) >= 3
 
 
+@pytest.mark.lengthy
 def test_a_successor_that_dies_before_it_has_a_seat_is_replaced(formed):
     site = formed()
     site.crash("n2")
@@ -411,9 +430,10 @@ def test_a_successor_that_dies_before_it_has_a_seat_is_replaced(formed):
 
 @pytest.mark.lengthy
 @pytest.mark.parametrize("change", ["start", "full_restart", "restart", "add", "remove"])
-def test_a_play_that_is_killed_anywhere_goes_on(formed, change):
+@pytest.mark.parametrize("stride", [4, pytest.param(1, marks=pytest.mark.slow)])
+def test_a_play_that_is_killed_anywhere_goes_on(formed, change, stride):
     options = {"remove": ["n1", "n3"]} if change == "remove" else {}
-    for moment in itertools.count(step=2 if change == "restart" else 1):
+    for moment in itertools.count(start=stride // 4, step=stride):
         site = formed(5 if change == "remove" else 3, stride=10)
         if change in ("start", "full_restart"):
             site.shut_down("n3")
@@ -443,6 +463,7 @@ def test_no_member_stops_while_another_has_a_damaged_copy(formed):
     assert site.ids() == previous_ids and not site.world.unit(other).is_held()
 
 
+@pytest.mark.lengthy
 def test_a_member_that_only_the_controller_cannot_reach_passes_the_gate_too(formed, monkeypatch):
     site = formed(5, **WITH_DATA)
     damaged = site.damage_a_copy(ORDERS)
@@ -460,12 +481,14 @@ def test_a_member_that_only_the_controller_cannot_reach_passes_the_gate_too(form
     assert site.touched == []
 
 
+@pytest.mark.lengthy
 def test_a_restart_ends_only_when_the_new_copies_are_filled(formed):
     site = formed(**WITH_DATA, copy_time=25)
     site.step(site.plan("restart")["steps"][0])
     assert has_whole_data(site)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("reads_logs", [True, False])
 def test_site_cures_a_damaged_copy(formed, reads_logs):
     site = formed(**WITH_DATA)
@@ -475,6 +498,7 @@ def test_site_cures_a_damaged_copy(formed, reads_logs):
     assert site.touched == [damaged] and site.is_whole() and has_whole_data(site)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("reads_logs", [True, False])
 def test_a_step_cures_the_copy_that_it_has_damaged(formed, reads_logs):
     site = formed(**WITH_DATA)
@@ -509,6 +533,7 @@ def test_no_member_is_drained_that_could_not_come_back(unconverted, module, stat
     assert unconverted.is_whole()
 
 
+@pytest.mark.lengthy
 def test_one_full_restart_converts_the_cluster(unconverted):
     assert unconverted.play() == []
     unconverted.play("full_restart")
@@ -537,6 +562,7 @@ def test_a_stop_keeps_the_majority_and_can_be_awaited(formed):
     assert failure(site.task, quorum_check, without=["n2"]).data["restart"] == []
 
 
+@pytest.mark.lengthy
 def test_a_drain_ends_the_process_and_site_brings_the_member_back(formed):
     site = formed()
     assert site.task(drain, name="n3", check_mode=True)["changed"] and site.is_whole()
@@ -548,6 +574,7 @@ def test_a_drain_ends_the_process_and_site_brings_the_member_back(formed):
     assert site.is_whole()
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("name", ["n1", "n3"], ids=["leader", "follower"])
 def test_a_drain_holds_over_a_reboot_until_the_member_is_activated(formed, name):
     site = formed()
@@ -568,6 +595,7 @@ def test_after_a_drain_without_a_hold_the_member_returns_by_itself(formed):
     site.world.until(site.is_whole, 260)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("state", ["stopped", "restarted"])
 def test_the_launcher_is_held_before_the_drain(formed, state):
     """The play is killed while the node drains. Only the stop of the service holds for good."""
@@ -586,6 +614,7 @@ def test_the_launcher_is_held_before_the_drain(formed, state):
     assert site.is_whole()
 
 
+@pytest.mark.lengthy
 def test_the_launcher_is_held_before_a_scale_retires_its_node(formed, monkeypatch):
     site = formed(5)
     (last,) = begin(site, "remove", 1, remove=["n4", "n5"])

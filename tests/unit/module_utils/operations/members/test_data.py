@@ -42,6 +42,7 @@ def test_a_damaged_copy_allows_only_the_stop_of_its_member(site, reads_logs, cod
     site.task(quorum_check)
 
 
+@pytest.mark.lengthy
 def test_the_end_of_a_change_names_the_member_to_restart(site):
     damaged = site.damage_a_copy(ORDERS)
     failure = failure_of(site, require="complete", timeout=60)

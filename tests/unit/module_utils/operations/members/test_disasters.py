@@ -109,6 +109,7 @@ def test_no_count_is_lower_than_aether_takes(count, minimum, wanted):
 # --- hosts that do not answer
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     ("size", "lost", "new", "advice"),
     [
@@ -134,6 +135,7 @@ def test_site_and_status_say_how_to_go_on_without_late_hosts(formed, size, lost,
     assert site.is_whole() and set(site.names).isdisjoint(lost)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("change", ["full_restart", "upgrade"])
 def test_a_full_restart_names_the_command_that_leaves_out_a_lost_host(formed, change):
     site = formed(**WITH_DATA)
@@ -153,6 +155,7 @@ def test_a_full_restart_names_the_command_that_leaves_out_a_lost_host(formed, ch
     assert site.is_whole() and site.names == ["n1", "n2", "n4"]
 
 
+@pytest.mark.lengthy
 def test_a_full_restart_starts_a_member_that_is_down(formed):
     site = formed()
     site.shut_down("n2")
@@ -168,6 +171,7 @@ def let_new_nodes_get_ready(site):
     site.world.switches = replace(site.world.switches, never_ready=False)
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("ready", [[], ["n1"], ["n1", "n2"]])
 def test_the_second_run_restarts_stuck_founders(ready):
     def release_some():
@@ -188,6 +192,7 @@ def test_the_second_run_restarts_stuck_founders(ready):
     assert ("n1-1" in site.ids()) == (len(ready) == 2)
 
 
+@pytest.mark.lengthy
 def test_founders_that_cannot_meet_are_told_to_check_the_network():
     site = Site()
     site.cut("n3")
@@ -195,6 +200,7 @@ def test_founders_that_cannot_meet_are_told_to_check_the_network():
     assert "Check the network" in message and "busy" not in message
 
 
+@pytest.mark.lengthy
 def test_young_founders_get_their_time():
     site = Site(never_ready=True)
     plan = site.plan()
@@ -210,6 +216,7 @@ def test_young_founders_get_their_time():
 # --- the rollback of a full restart
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(("has_launcher", "founders"), [(True, 3), (False, 5)])
 def test_a_rollback_has_three_founders_if_the_others_can_join(formed, has_launcher, founders):
     site = formed(5)

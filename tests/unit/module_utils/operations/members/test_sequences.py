@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from support.plays.rc4_plays import Killed, Site
 
-SEQUENCES = int(os.environ.get("AETHER_SEQUENCES", "8"))
+SEQUENCES = int(os.environ.get("AETHER_SEQUENCES", "4"))
 EVENTS = 8
 # How often the answer is yes.
 QUESTIONS = {

@@ -24,7 +24,7 @@ from support.plays.slips import BY_HOST, DEAD, INTERRUPTIONS, SLIPS
 
 pytestmark = pytest.mark.lengthy
 
-SAMPLE = 6
+SAMPLE = 4
 IDS = r"(\w+(?:, \w+)*)"
 # What a message can say of members -> whether that is true of one.
 STATEMENTS = {

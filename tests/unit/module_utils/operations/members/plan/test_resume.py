@@ -98,6 +98,7 @@ def test_a_member_that_started_without_its_patches_is_not_left_out(three, note_o
     assert [step["node"] for step in plan["steps"]] == ["n2"]
 
 
+@pytest.mark.lengthy
 def test_an_interrupted_restart_goes_on_with_those_that_ran_before_it():
     site = running_site()
     began = utc(site.world.now)
