@@ -79,12 +79,6 @@ options:
     description: The beginning of the commands that messages advise. It comes from the inventory.
     type: str
     default: ansible-playbook
-  state_dir:
-    description:
-      - A directory with saved states on the controller. Other changes are refused if the first version of this collection has left the state of an
-        interrupted full restart there, and the cluster does not have it. Later versions leave it on the hosts, too.
-    type: path
-    default: ""
   recover:
     description: For O(change=full_restart), refuse it if the cluster has its majority.
     type: bool

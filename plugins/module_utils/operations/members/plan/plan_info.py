@@ -61,7 +61,6 @@ ARGUMENT_SPEC: Data = {
     **options(allow_overload=False, differing=[], order=[]),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
     **options(command="ansible-playbook", allow_data_loss=False),
-    **options("path", state_dir=""),
 }
 
 NEW_RESTART = (
