@@ -62,6 +62,14 @@ UNVERIFIED.check_hostname = False
 UNVERIFIED.verify_mode = ssl.CERT_NONE
 
 
+class ThriftyWatcher(Watcher):
+    """Asks once a second, because its TLS handshakes take processor time from the nodes."""
+
+    def look(self) -> None:
+        super().look()
+        time.sleep(0.8)
+
+
 class Lab:
     """A pool of hosts with an inventory. ``switches``: those of the simulated nodes."""
 
@@ -273,7 +281,7 @@ class Lab:
     def watched(self) -> Iterator[Watcher]:
         """Check that no id starts twice meanwhile, and no majority is lost without an excuse."""
         urls = {host: f"https://{self.ips[host]}:{MANAGEMENT}" for host in self.hosts}
-        with Watcher(urls, self.key, UNVERIFIED) as witness:
+        with ThriftyWatcher(urls, self.key, UNVERIFIED) as witness:
             yield witness
         for host in filter(self.pool.powered, self.hosts):
             witness.read_log(host, self.shell(host, "journalctl --unit=aether --output=cat"))

@@ -16,9 +16,8 @@ from pathlib import Path
 
 import pytest
 from hosts import Pool
-from lab import UNVERIFIED
+from lab import UNVERIFIED, ThriftyWatcher
 from simrc4.settings import derived_key
-from simrc4.witness import Watcher
 
 ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
@@ -72,7 +71,7 @@ def check_runbook(pool, folder, *command, verifications):
         assert any("PLAY [Build the application]" in line for line in output)
         pool.add_witness()
         urls = {host: f"https://{pool.ip(host)}:8080" for host in pool.hosts() if host != "outside"}
-        with Watcher(urls, KEY, UNVERIFIED) as witness:
+        with ThriftyWatcher(urls, KEY, UNVERIFIED) as witness:
             text = "".join(output)
     passed = re.findall(r"\d+ passed", text)
     assert len(passed) == verifications, "Molecule skips tests that it cannot find"
