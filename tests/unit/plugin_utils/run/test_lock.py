@@ -14,7 +14,6 @@ import time
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.files import read_json
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import inspection
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import locking
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import lifetime as controller
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.locking import lock_verdict
@@ -265,7 +264,7 @@ def test_keepers_follow_the_heartbeat_and_controllers_the_expiry(
     path = tmp_path / "lock"
     module(path, run="here/1/1", seconds=seconds)
     os.utime(path, (0, time.time() - silence))
-    assert booting.is_locked(str(path)) == keeper_waits
+    assert locking.is_locked(str(path)) == keeper_waits
     assert bool(inspection.stale_lock(str(path))) == is_stale
     assert module(path, run="there/2/2")[1]["held"] == (seconds == 0)
 
@@ -274,4 +273,4 @@ def test_a_run_without_a_heartbeat_lives_until_its_lock_expires(tmp_path):
     path = tmp_path / "lock"
     path.write_text(json.dumps(RECORD))
     os.utime(path, (0, time.time() - 1200))
-    assert booting.is_locked(str(path)) and not inspection.stale_lock(str(path))
+    assert locking.is_locked(str(path)) and not inspection.stale_lock(str(path))
