@@ -5,8 +5,7 @@
 """Tells whether a full restart was interrupted, and which command finishes it.
 
 Each host has the name of its saved state and a ``RestartRun``, from the stop of its node until the
-state is restored. Earlier releases also noted its progress in ``journal.json`` beside the state on
-the controller.
+state is restored.
 """
 
 from __future__ import annotations
@@ -14,10 +13,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from pathlib import Path
-from typing import Any
 
-from ..basics.errors import AetherError
 from ..cluster.members.host import Host
 from ..cluster.members.plan import UNFINISHED
 from . import stored
@@ -66,15 +62,6 @@ def interrupted_run(hosts: Sequence[Host]) -> RestartRun | None:
     return RestartRun(**{name: note[name] for name in RUN_FORM})
 
 
-def phase_of(path: str) -> str:
-    """Read how far the full restart came that an earlier release saved this state for."""
-    try:
-        entries = stored.load(Path(path, "journal.json"), [{"phase": str}], 1)
-        return str(entries[-1]["phase"])
-    except (OSError, ValueError, LookupError, AetherError):
-        return PHASES[0]
-
-
 def interrupted(hosts: Sequence[Host]) -> tuple[str, str] | None:
     """(name of the state of an interrupted full restart, a host with a copy), None without one.
 
@@ -89,19 +76,3 @@ def interrupted(hosts: Sequence[Host]) -> tuple[str, str] | None:
     if not name or len(without) > (len(hosts) - len(new)) // 2:
         return None
     return os.path.basename(name), min(host for host, found in seen.items() if found == name)
-
-
-def interrupted_here(
-    states: Sequence[Mapping[str, Any]], endpoints: Sequence[str]
-) -> Mapping[str, Any] | None:
-    """Find the state of a full restart that the first release began. It told the hosts nothing.
-
-    ``states``: from saved.listing, the newest first; ``endpoints``: URLs of the members.
-    """
-
-    def addresses(urls: Sequence[str]) -> set[str]:
-        return {url.partition("://")[2] for url in urls}  # the restart may change the scheme
-
-    own = [s for s in states if addresses(s["endpoints"]) & addresses(endpoints)]
-    noted = [s for s in own if s["phase"] == "restored" or s["only_here"] and s["phase"] != "saved"]
-    return noted[0] if noted and noted[0]["phase"] in UNFINISHED else None

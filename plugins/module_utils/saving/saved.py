@@ -33,7 +33,7 @@ from ..basics.errors import AetherError, Data
 from ..basics.files import ZIP_ERRORS, sync
 from ..basics.limits import STATE_FILE
 from ..cluster.applications.blueprints import from_toml
-from . import restart_journal, stored
+from . import stored
 from .blueprint_files import fits, text_of, whole_file
 from .layout import MANIFEST, STATE
 from .lineage import Version
@@ -192,15 +192,15 @@ def newer_format(on_host: Mapping[str, Any]) -> str:
 def listing(directory: str) -> list[Data]:
     """Every saved state in ``directory``, the newest first. Reads only manifests.
 
-    Each has ``path``, ``complete``, ``cluster``, ``at``, ``endpoints``, ``ids``, ``phase``, ``why``
-    it is incomplete, and ``only_here``: the hosts know nothing of its restart.
+    Each has ``path``, ``complete``, ``cluster``, ``at``, ``api``, ``ids``, and ``why`` it is
+    incomplete.
     """
     found = [_entry(str(path)) for path in Path(directory).glob("*") if path.is_dir()]
     return sorted(found, key=lambda entry: (entry["at"], entry["path"]), reverse=True)
 
 
 def _entry(path: str) -> Data:
-    about, why = {"cluster": "", "at": "", "endpoints": []}, ""
+    about, why = {"cluster": "", "at": ""}, ""
     try:
         if path.endswith(PART):
             raise ValueError("a save was interrupted")
@@ -208,14 +208,12 @@ def _entry(path: str) -> Data:
     except (OSError, ValueError, AetherError) as error:
         why = str(error)
     return {
-        **{key: about[key] for key in ("cluster", "at", "endpoints")},
+        **{key: about[key] for key in ("cluster", "at")},
         "ids": about.get("ids") or about.get("voters") or [],
         "api": about.get("api") or "",
         "path": path,
         "complete": not why,
         "why": why,
-        "phase": "" if why else restart_journal.phase_of(path),
-        "only_here": "voters" in about,
     }
 
 

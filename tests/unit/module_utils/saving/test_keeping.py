@@ -202,6 +202,7 @@ VERSIONS = st.builds(
 )
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(st.sets(VERSIONS), st.integers(1, 9))
 def test_the_newest_are_kept_and_one_of_each_day(versions, keep):

@@ -27,6 +27,8 @@ from hypothesis.stateful import (
 )
 from support.clusters.cluster_life import KEPT_VERSIONS, USUAL_COUNT, Life, memory_in
 
+pytestmark = pytest.mark.lengthy
+
 APPS = st.sampled_from(["cart", "pay"])
 PLACES = st.integers(0, 6)
 STOPS = st.sampled_from(["", "", "start", "restore"])
@@ -270,7 +272,6 @@ def quick_disks(monkeypatch):
     monkeypatch.setattr(os, "fsync", lambda _descriptor: None)
 
 
-@pytest.mark.lengthy
 @pytest.mark.parametrize("lives", [15, pytest.param(1000, marks=pytest.mark.slow)])
 def test_the_newest_wanted_state_survives(lives):
     series = settings(

@@ -28,6 +28,7 @@ def test_an_override_is_for_all_if_all_have_it_and_most_the_same():
 SHOWN = st.dictionaries(st.sampled_from(["a", "b", "a/b"]), st.sampled_from(["1", "2"]))
 
 
+@pytest.mark.lengthy
 @given(st.fixed_dictionaries(dict.fromkeys(MEMBERS, SHOWN)))
 def test_each_member_shows_again_what_it_showed(told):
     found = agreement.joined(told, {})

@@ -76,6 +76,7 @@ def opened(folder, cluster="shop"):
 
 
 @pytest.mark.parametrize("number", [1, 3])
+@pytest.mark.lengthy
 def test_a_flipped_bit_never_hides_the_other_states_or_makes_an_old_one_the_newest(full, number):
     manifest = next(full.glob("*-%d" % number)) / "manifest.json"
     content, chosen = manifest.read_bytes(), random.Random(1)

@@ -62,6 +62,7 @@ def test_standby_never_expires(hosts):
     assert why_not(hosts, "n2") == ""
 
 
+@pytest.mark.lengthy
 def test_the_others_stay_ready_without_their_leader(hosts):
     answers = set()
 
@@ -102,6 +103,7 @@ def test_a_rejected_key_takes_nobody_out(program, tmp_path):
         assert why_not(hosts, "n1") == ""
 
 
+@pytest.mark.lengthy
 def test_a_node_that_hangs_goes_out_after_a_while_and_alone(hosts, monkeypatch):
     assert why_not(hosts, "n1") == why_not(hosts, "n2") == ""
     hosts.cluster.switch("n2", hang=True)
@@ -118,6 +120,7 @@ def test_wrong_paths_are_no_health_checks(hosts):
         assert failure(address, "GET", path) is None
 
 
+@pytest.mark.lengthy
 def test_idle_connections_use_up_no_threads(hosts):
     before = threading.active_count()
     with ExitStack() as idle:

@@ -119,6 +119,7 @@ def fingerprint(cluster):
     return cluster.task(side)["survey"]["state"]
 
 
+@pytest.mark.lengthy
 def test_a_pause_outlasts_a_full_restart(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         release(cluster)
@@ -167,6 +168,7 @@ def test_keepers_restore_a_pause(tmp_path, monkeypatch):
         assert paused(cluster) == ["bill"]
 
 
+@pytest.mark.lengthy
 def test_a_standby_resumes_only_what_it_has_paused_and_is_no_part_of_the_state(tmp_path):
     with Members(tmp_path).start_all() as cluster:
         release(cluster)

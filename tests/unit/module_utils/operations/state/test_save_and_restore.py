@@ -134,6 +134,7 @@ def test_what_was_saved_is_back_after_a_full_restart(full, tmp_path):
     assert "word" not in json.dumps([done, planned, back]) and b"word" not in files
 
 
+@pytest.mark.lengthy
 def test_a_restore_names_the_version_of_the_slices_not_of_the_first_id(full):
     newer = CART.replace("1.0.0", "1.1.0")
     write(full, "/blueprints", blueprint_text(SHOP, newer))
@@ -157,6 +158,7 @@ def test_what_is_not_supplied_is_refused_by_name(full, tmp_path):
     assert "cannot be read" in failing(save, full, "t", blueprint_files=["/nowhere"]).message
 
 
+@pytest.mark.lengthy
 def test_a_whole_file_that_the_collection_applied_is_saved(full):
     text = blueprint_text(APP, GREETER) + EXTRA
     write(full, "/blueprints/" + APP, method="DELETE")
@@ -223,6 +225,7 @@ def test_members_that_disagree(full, tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(("second", "kept"), [(4, ["n1", "n2", "n3"]), (3, ["n1", "n2"])])
+@pytest.mark.lengthy
 def test_without_a_majority_for_a_count_the_leaders_is_saved(full, monkeypatch, second, kept):
     counts = {"n1": 3, "n2": second, "n3": 5}
     read_view = API.read_view
@@ -239,6 +242,7 @@ def test_without_a_majority_for_a_count_the_leaders_is_saved(full, monkeypatch, 
     assert read(full).state.counts[CART] == 3
 
 
+@pytest.mark.lengthy
 def test_a_count_that_a_late_blueprint_has_undone_is_set_again(full, monkeypatch):
     save(full)
     full.start_all()
@@ -255,6 +259,7 @@ def test_a_count_that_a_late_blueprint_has_undone_is_set_again(full, monkeypatch
     assert restore(full)["state"]["counts"][CART] == 3
 
 
+@pytest.mark.lengthy
 def test_a_wrong_jar_comes_from_another_member_or_is_refused(full, tmp_path, monkeypatch):
     download = API.download
     damaged = {"n2"}
@@ -274,6 +279,7 @@ def test_a_wrong_jar_comes_from_another_member_or_is_refused(full, tmp_path, mon
     assert f"LOST, as allowed: {GREETER}" in save(full, "t", allow=["blueprint", "artifact"])["msg"]
 
 
+@pytest.mark.lengthy
 def test_a_member_that_hangs_is_asked_for_one_jar_only(full, monkeypatch):
     second = "com.example:mail:1.0.0"
     upload(full, second)
@@ -329,6 +335,7 @@ def test_no_node_stops_when_the_cluster_has_changed_since_the_save(full, tmp_pat
     assert [entry["phase"] for entry in journal] == ["stopping"]
 
 
+@pytest.mark.lengthy
 def test_another_controller_gets_the_state_of_a_full_restart_from_a_host(full, tmp_path):
     packed = save(full, packed=True, folder=str(tmp_path))["packed"]
 
@@ -360,6 +367,7 @@ def test_hidden_overrides_have_to_be_given_again(full):
     assert error.kind == "refused" and "my.key" in error.message and full.blueprints() == []
 
 
+@pytest.mark.lengthy
 def test_a_blueprint_that_aether_has_removed_is_named(full):
     old, relic = "org.example:old:1.0.0", "org.example:relic:1.0.0"
     text = blueprint_text(old, relic)

@@ -117,6 +117,7 @@ ANY = st.builds(
 )
 
 
+@pytest.mark.lengthy
 @given(ANY, ANY)
 def test_nothing_differs_from_itself_and_every_difference_is_put_back_or_told(one, other):
     assert difference.difference(one, one, DEFAULT_THRESHOLDS).sentences() == []
