@@ -50,8 +50,8 @@ CONVERT = "One full_restart, with a downtime, or one switchover converts the clu
 class Comparison:
     """``findings``: each about its ``node``, whose name the sentence lacks; see ``merged``.
 
-    ``lost_jars``: why no member may restart. ``unfit``: what is wrong with the settings
-    that a start of ``node`` would change.
+    ``lost_jars``: why no member may restart. ``unfit``: what is wrong with the settings that a
+    start of ``node`` would change.
     """
 
     findings: Sequence[Finding] = ()

@@ -24,17 +24,19 @@ def april_builds(hosts: Sequence[Host]) -> list[Finding]:
     """Refuse any change if a host has an April node, even a stopped one, or is to get that JAR."""
     refusals = []
     for host in hosts:
-        has_node = host.state.active or bool(host.state.peers)
-        jars = {
-            "runs" if host.state.active else "has": host.state.current_jar if has_node else {},
-            "would get": host.settings.wanted_jar,
-        }
-        releases = {verb: Release(**data) for verb, data in jars.items() if data}
-        sentences = [
-            refusal(verb, one) for verb, one in releases.items() if one.generation == ALPHA
-        ]
-        refusals += [about(host.id, "release", text, node=host.id) for text in sentences[:1]]
+        state = host.state
+        if (state.active or state.peers) and _is_april(state.current_jar):
+            sentence = refusal("runs" if state.active else "has", Release(**state.current_jar))
+        elif _is_april(host.settings.wanted_jar):
+            sentence = refusal("would get", Release(**host.settings.wanted_jar))
+        else:
+            continue
+        refusals.append(about(host.id, "release", sentence, node=host.id))
     return refusals
+
+
+def _is_april(jar: Data) -> bool:
+    return bool(jar) and Release(**jar).generation == ALPHA
 
 
 def later_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[str]:
