@@ -18,7 +18,7 @@ from ansible import constants as C
 
 from ...module_utils.basics.errors import AetherError
 from ...module_utils.operations.applications.jars import sha1_of
-from ...module_utils.saving import saved, stored
+from ...module_utils.saving import april, saved, stored
 from ..ansible_compat.remote_host import RemoteHost
 from .disks import HostDisks, fetch_file
 
@@ -33,6 +33,9 @@ class CarriedJars:
     def of_state(self, path: str) -> None:
         """Those of a saved state that a host lacks. The module says if the state is damaged."""
         try:
+            with self._fetched(f"{path}/{saved.MANIFEST}") as file:
+                if stored.load(file, {}, saved.FORMAT).get("api") == april.API:
+                    return  # its slices must be rebuilt, perhaps with the same versions
             with self._fetched("%s/%s" % (path, saved.STATE)) as file:
                 artifacts = stored.load(file, {}, saved.FORMAT)["artifacts"]
             wanted = {name: entry["sha1"] for name, entry in artifacts.items()}

@@ -6,25 +6,30 @@
 
 import json
 import os
+import shutil
 import subprocess
-from importlib import import_module
 from unittest import mock
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.action import _aether_lock
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import filter_change
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import installed
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
     check_hosts,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import unit
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import jar_transfer
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.identity_gate import (
     failure_of_inspections,
     failure_of_visit,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from support.files.node_jars import node_jar
+from support.files.stored_states import STORED
 from support.hosts.closed_ports import closed_port
-from support.hosts.modules import MODULES, call
+from support.hosts.modules import call
 from support.hosts.preflight_facts import hosts, one, open_network
+from support.plays.actions import action
 from support.plays.checked_commands import checked
 from support.plays.host_variables import task_vars
 from support.plays.own_plays import NOWHERE, ROOT, Play
@@ -96,9 +101,30 @@ def test_an_april_build_that_is_only_kept_refuses_nothing(april):
     assert april.run(state="stopped", enabled=True)[0]["changed"]
 
 
-def test_the_visit_that_takes_the_lock_shows_it_to_the_gate(april):
+def test_only_uninstall_passes_the_gate_of_the_lock(april, monkeypatch):
     _code, answer = call("_aether_lock", service="aether", path=str(april.folder / "lock"), run="a")
-    assert_refused(failure_of_visit(Inventory(task_vars({"n1": {}})), answer["node"]))
+    monkeypatch.setattr(_aether_lock, "as_this_run", lambda _host, lock, visit: visit(lock))
+    variables = {**task_vars({"n1": {}}), "inventory_hostname": "n1"}
+
+    def failure(playbook):
+        task = action("_aether_lock")
+        task._execute_module = lambda *_given, **_more: answer
+        node = task.run(task_vars={**variables, "aether__playbook": playbook})["node"]
+        return failure_of_visit(Inventory(variables), node)
+
+    assert_refused(failure("deploy"))
+    assert failure("uninstall") == {}
+
+
+def test_a_look_at_such_a_host_fails(april):
+    assert_refused(call("_aether_host_info", install_dir=str(april.install_dir), keeper=False)[1])
+
+
+def test_the_jars_of_its_saved_state_are_not_carried_to_the_hosts(monkeypatch):
+    monkeypatch.setattr(jar_transfer, "fetch_file", lambda _host, *paths: shutil.copy(*paths))
+    disks = mock.Mock()
+    jar_transfer.CarriedJars(disks, None, False).of_state(str(STORED / "df76dc8/keeper"))
+    assert not disks.mock_calls
 
 
 def test_the_preflight_refuses_it_whatever_the_inventory_names(april):
@@ -116,7 +142,6 @@ def test_its_service_is_not_changed(april, options):
 
 def test_its_packet_filter_is_not_changed(april, monkeypatch):
     change = mock.Mock()
-    module = import_module(MODULES.replace("modules.", "module_utils.host.filter_change"))
-    monkeypatch.setattr(module, "FilterChange", change)
+    monkeypatch.setattr(filter_change, "FilterChange", change)
     assert_refused(call("_aether_filter", state="widened")[1])
     assert not change.called

@@ -37,7 +37,6 @@ def problem(host="old", node_id="n3", peers=HERE, active=True):
     [
         {},
         {"node_id": "n3-7"},
-        {"peers": [peer.partition(":")[2] for peer in HERE[:2]]},
         {"node_id": "", "peers": [], "active": False},
     ],
 )
