@@ -86,7 +86,8 @@ class Host:
         if program == "systemctl":
             return 0, self._systemctl(words[1], words[2:]), ""
         if program == "journalctl":
-            return 0, self.cluster.log(self.name) if self._state != "start-pre" else "", ""
+            has_log = self.name in self.cluster.runs and self._state != "start-pre"
+            return 0, self.cluster.log(self.name) if has_log else "", ""
         if program == "java":
             return self._java(words)
         return (0, "", "") if program == "true" else (127, "", f"{program}: not found")
