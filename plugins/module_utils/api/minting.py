@@ -42,7 +42,6 @@ AUTHORITY = "Aether Cluster CA"
 LIFE = datetime.timedelta(hours=1)
 KEEPERS_LIFE = datetime.timedelta(days=36500)  # it is kept beside the secret, and ends with that
 CLOCKS = datetime.timedelta(minutes=5)  # tolerance for nodes whose clock is behind
-AUTHORITY_KEY = "ca.key"  # in the folder of a private authority
 # A certificate file is due for renewal so many seconds before it expires, or in the last third of
 # its validity if that is shorter.
 SOON = 30 * 86400

@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from .errors import with_code
-from .findings import Finding, about
+from .findings import Finding
 from .option_names import has_value, named
 
 
@@ -24,12 +24,6 @@ def by_cause(findings: Iterable[Finding]) -> list[Finding]:
         urls = tuple(dict.fromkeys([*known.urls, *finding.urls]))
         causes[cause] = replace(known, subjects=subjects, urls=urls)
     return list(causes.values())
-
-
-def shared_sentences(facts: Mapping[str, str]) -> dict[str, str]:
-    """Give slices with the same fact one sentence. A fact is such as "was autoscaled."."""
-    causes = by_cause(about(artifact, "", fact) for artifact, fact in sorted(facts.items()))
-    return {artifact: cause.sentence for cause in causes for artifact in cause.subjects}
 
 
 def with_views(reports: Iterable[tuple[str, str]], asked: Collection[str]) -> list[str]:

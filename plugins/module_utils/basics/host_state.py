@@ -73,8 +73,6 @@ class HostState:
     changed_since_start: Sequence[str] = ()
     # What earlier runs have left
     stale_lock: Data = field(default_factory=dict)  # of a run that has died
-    has_drains: bool = False
-    drains: Sequence[str] = ()  # the texts of their notes
     has_states: bool = False
     saved_states: Data = field(default_factory=dict)
     state_reports: Mapping[str, str] = field(default_factory=dict)

@@ -22,8 +22,6 @@ ARTIFACT = re.compile(
 )
 HOST = re.compile(r"[\w.:\[\]-]+")  # a name, or an address of either kind
 LONGEST = NAME_LENGTH.most
-# Ends the names in the copy of an application that serves during a deployment.
-STAND_IN_SUFFIX = "-former"
 # Words in a version.
 BEFORE_RELEASE = {"alpha": 0, "beta": 1, "milestone": 2, "m": 2, "rc": 3, "cr": 3, "snapshot": 4}
 SAME_AS_RELEASE = ("final", "ga", "release")

@@ -55,8 +55,7 @@ class Health:
     """``ids``: node ids from the inventory, in its order. ``views``: one for each endpoint.
 
     ``baseline``: ids of the members that were in sync when the operation
-    began. ``without``: check that the cluster survives losing these. ``moved``: members that a peer
-    list has at a former address, as only the hosts show. ``empty_hosts``: members whose hosts
+    began. ``without``: check that the cluster survives losing these. ``empty_hosts``: members whose hosts
     answer, and have no node.
 
     ``presumes``: take the word of the others that the members of ``absent_running`` run. That is
@@ -67,10 +66,8 @@ class Health:
     views: tuple[View, ...]
     baseline: Sequence[str] = ()
     without: Sequence[str] = ()
-    moved: Sequence[str] = ()
     empty_hosts: Sequence[str] = ()
     presumes: bool = False
-    retired = ()
 
     @property
     def listed(self) -> frozenset[str]:
@@ -309,13 +306,11 @@ class Health:
         """How many members the cluster can lose, whichever they are. 0 also without a majority.
 
         The worst losses are those of members in ``able``, or of members that one of them sees. So
-        not all combinations are tried. A member that has moved may be connected now, and not after
-        the next restart of another one, so it counts as lost.
+        not all combinations are tried.
         """
         left = (2 * len(self.able) - self.had - 1) // 2
         spare = [len(s.seen) - s.needed for s in self.able if s.needed > 1]
-        moved = {s.id for s in self.able}.intersection(self.moved)
-        return max(0, min([left, len(self.answering) - 1, *spare]) - len(moved))
+        return max(0, min([left, len(self.answering) - 1, *spare]))
 
     @cached_property
     def survives_without(self) -> dict[str, bool]:

@@ -18,7 +18,6 @@ from ..basics.findings import LABEL, Finding, Opening, about
 
 ON_DUTY = "ON_DUTY"
 DRAINING = "DRAINING"
-DECOMMISSIONED = "DECOMMISSIONED"
 ACTIVE = "ACTIVE"
 LOCKED = ("unauthorized", "tls")  # kinds of trouble with a node that does not let us in
 UNASKED = (*LOCKED, "out_of_reach")  # those that tell nothing of its health

@@ -28,10 +28,6 @@ class Disks(Protocol):
         """The disks that can be asked."""
 
     @property
-    def drain_notes(self) -> Mapping[str, list[str]]:
-        """The notes of drains that the inspection has found."""
-
-    @property
     def surveys(self) -> Mapping[str, Data]:
         """The JARs that the inspection has found."""
 

@@ -42,10 +42,6 @@ class WriteFailed(AetherError):
     def lacks_artifact(self) -> bool:
         return NO_ARTIFACT in self.said
 
-    @property
-    def is_below_minimum(self) -> bool:
-        return BELOW_MINIMUM in self.said
-
 
 def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
     """One error with all refusals, before anything is sent."""

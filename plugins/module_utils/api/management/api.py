@@ -11,7 +11,6 @@ nothing.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Any, Callable
 
 from ...basics.errors import Data
@@ -38,9 +37,7 @@ class Api(Applications, CounterReads, Repository, Seats, Views):
     """
 
     NAME = "rc4"
-    HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = True
-    CAN_APPLY = CAN_STORE = HAS_ONE_LOG = True
-    CAN_ACTIVATE = False
+    CAN_APPLY = True
     STATUS = STATUS  # needs a key, if the node has any
     HEALTH = "/health/ready"  # every member answers it by itself, and at once
     CERTIFICATE = "/api/v1/certificates"
@@ -55,13 +52,6 @@ class Api(Applications, CounterReads, Repository, Seats, Views):
             "deployments": ("cluster", self.all_deployments),
             "certificate": ("member", self.certificate),
         }
-
-    def peers_since_start(self, client: Client, endpoint: Endpoint) -> set[str]:
-        """The nodes to which a member has been connected, even for a moment. Empty if unknown."""
-        return set()
-
-    def samples(self, client: Client, endpoint: Endpoint, members: Sequence[str]) -> None:
-        return None
 
     def alerts(self, client: Client, endpoint: Endpoint) -> Data:
         found = read(client, endpoint, "/api/v1/alerts")

@@ -6,11 +6,8 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-
 from ...cluster.applications.migrations import FAILED, Schema
-from ...cluster.applications.needs import MemberSettings, Route, settings_in
+from ...cluster.applications.needs import Route
 from ...cluster.applications.route_owners import routes_of_slices
 from ...cluster.applications.routes import MemberRoutes, RouteTable, route_name
 from ...cluster.model import ACTIVE
@@ -25,7 +22,6 @@ from .blueprints import Blueprints
 from .own_answers import member_name, of_node
 from .settings import without_notes
 
-MISSING = re.compile(r"Config section not found: ([\w.-]+)")
 MOST_ROUTES = 10_000
 MOST_EDGES = 10 * MOST_ROUTES
 
@@ -34,17 +30,11 @@ class Applications(Blueprints):
     ROUTES = "/api/v1/nodes/routes"
     SCHEMA = "/api/v1/schema"
     TOPOLOGY = "/api/v1/slices/topology"
-    HOLDS_SLICES = True
 
     def configuration(self, client: Client, endpoint: Endpoint) -> dict[str, str]:
         """The values that a member shows. Raises EndpointTrouble."""
         found = without_notes(read(client, endpoint, self.CONFIG))
         return {name: str(found.plain[name]) for name in found.names()}
-
-    def member_settings(self, client: Client, endpoint: Endpoint) -> MemberSettings:
-        """Complete only where the API shows aether.toml. Raises EndpointTrouble."""
-        found = settings_in(endpoint.name or endpoint.url, self.configuration(client, endpoint))
-        return found._replace(missed=self._missed(client, endpoint))
 
     def served_routes(self, client: Client, endpoint: Endpoint) -> list[Route]:
         """The routes of all slices. Raises EndpointTrouble."""
@@ -76,14 +66,7 @@ class Applications(Blueprints):
         return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
 
     def holding_schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
-        """As ``schemas``, but without a request where no migration holds slices."""
         return self.schemas(client, endpoint)
-
-    def entry_points(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
-        """Count the routes and subscriptions of each slice that the member has loaded."""
-        entries = read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES)
-        called = [entry for entry in entries if entry.text("type") in ("ENDPOINT", "TOPIC_SUB")]
-        return Counter(entry.artifact("sliceArtifact") for entry in called)
 
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """Section of a database -> its last migration. Raises EndpointTrouble."""
@@ -105,19 +88,10 @@ class Applications(Blueprints):
         """The write that tries a failed migration again."""
         return "POST", "%s/retry/%s" % (self.SCHEMA, section), {}
 
-    def baseline(self, section: str, version: int) -> Write:
-        """The write that declares the migrations of a database done, up to a version."""
-        return "POST", "%s/baseline/%s?version=%d" % (self.SCHEMA, section, version), {}
-
     def _held_by(self, schema: Fields) -> str:
         """The blueprint whose slices cannot start, because this migration has failed."""
         is_held = schema.text("status") == FAILED
         return schema.sentence("owningBlueprint") if is_held else ""
-
-    def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
-        """Sections that a slice did not find on this member since it started."""
-        failures = [e for e in self.slice_events(client, endpoint) if e.node == endpoint.name]
-        return frozenset(name for e in failures for name in MISSING.findall(e.reason))
 
 
 def _labels(topology: list[Fields], kind: str) -> dict[str, frozenset[str]]:

@@ -6,16 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from ...basics.errors import Data
-from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.times import utc
-from ...cluster.applications import predictions
-from ...cluster.applications.blueprints import Document, Floor
+from ...cluster.applications.blueprints import Document
 from ...cluster.applications.failures import DELETED, FAILED, Event, short_reason
-from ...cluster.applications.needs import Manifest
 from ...cluster.applications.succession import as_running, superseded
 from ..client import Answer, Client, Endpoint, Write, refusal
 from ..reading import (
@@ -43,20 +40,6 @@ DEPLOYMENT_OVER = ("COMPLETED", "ROLLED_BACK", "FAILED")
 class Blueprints(Events, Settings):
     BLUEPRINT = "/api/v1/blueprints"
     SLICES = "/api/v1/slices"
-    # A minimum as high as the count would refuse every drain.
-    FLOOR = Floor(instances=3, minimum=2, holds_counts=False, counts_drift=True)
-    OUTAGE_SECONDS = 1  # for which a replaced slice fails its requests, as measured with test-echo
-
-    def unloadable(self, manifests: Iterable[Manifest]) -> list[Finding]:
-        return list(predictions.unloadable(manifests))
-
-    def conflicts(
-        self,
-        slices: Collection[str],
-        manifests: Mapping[str, Manifest],
-        others: Iterable[Manifest] = (),
-    ) -> list[Finding]:
-        return list(predictions.conflicts(slices, manifests, others))
 
     def scale(self, artifact: str, instances: int) -> Write:
         return "POST", "/api/v1/scale", {"artifact": artifact, "instances": instances}

@@ -40,7 +40,6 @@ Method = tuple[str, str]  # an artifact, and the name of one of its methods
 
 
 class CounterReads:
-    HAS_COUNTERS = True
     METRICS = "/api/v1/metrics"
     INVOCATIONS = "/api/v1/invocations/metrics"
     PROMETHEUS = "/api/v1/metrics/prometheus"

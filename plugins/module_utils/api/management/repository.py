@@ -27,10 +27,6 @@ class Repository:
         """
         return re.findall(r"[a-z]+", read(client, endpoint, self.CONFIG).text("slice.repositories"))
 
-    def needs_disks(self, places: list[str]) -> bool:
-        """The API does not show aether.toml."""
-        return False
-
     def upload_obstacle(self, artifact: str, overwrites: bool) -> str:
         """Say why the cluster's own repository would refuse a JAR. Empty if it takes it."""
         if artifact.endswith("-SNAPSHOT"):

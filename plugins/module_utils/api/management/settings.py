@@ -30,7 +30,6 @@ class Settings:
     CONFIG = "/api/v1/config"
     NODE_CONFIG = "/api/v1/config/nodes"  # overrides for one node
     UNSET_NOTE = "aether-unset."  # begins the notes of operations/state/unset_overrides.py
-    HAS_NODE_OVERRIDES = False
 
     def change_nothing(self) -> Write:
         """The members must agree on it like on any other write."""
@@ -67,10 +66,6 @@ class Settings:
         found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
         values = {key: found.exact(key) for key in found.names()}
         return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
-
-    def keeps_overrides_for(self, node: str) -> bool:
-        """``node``: empty for all nodes."""
-        return self.HAS_NODE_OVERRIDES or not node
 
     def set_override(self, key: str, value: str, node: str = "") -> Write:
         """``node``: the only node for which it counts; empty for all."""

@@ -4,8 +4,6 @@
 
 """Borderline cases of what follows from the members' answers."""
 
-from dataclasses import replace
-
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import (
     separate_clusters,
@@ -97,10 +95,6 @@ def test_an_instance_that_loads_is_not_active():
     instances = (Instance("cart", "n1", "ACTIVE"), Instance("cart", "n2", "LOADING"))
     layout = look_at(n1={"instances": instances}).layout
     assert (layout.active("cart"), layout.on("n2"), layout.on("n3")) == (["n1"], ["cart"], [])
-
-
-def test_a_member_that_has_moved_counts_as_lost():
-    assert replace(look_at(FIVE), moved=["n2"]).can_lose == 1
 
 
 def test_a_run_is_locked_out_only_if_a_key_is_refused_and_nobody_answers():
