@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     state,
 )
