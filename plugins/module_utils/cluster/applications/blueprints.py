@@ -111,7 +111,7 @@ class Floor:
 
 
 def few_instances(artifact: str, instances: int, minimum: int = 0) -> list[Finding]:
-    """Refuse a count or a minimum that Aether does not take (docs/product-rc4.md 9)."""
+    """Refuse a count or a minimum that Aether does not take (docs/product.md 9)."""
     if instances < FEWEST_INSTANCES:
         problem = f"has instances = {instances}, and Aether needs {FEWEST_INSTANCES} or more."
     elif 0 < minimum < LOWEST_MINIMUM:

@@ -5,7 +5,7 @@
 """Keeps the autoscaler from slices, with thresholds that no load reaches.
 
 The thresholds hold whatever count a slice has, so scaling needs no new blueprint. maxInstances
-would: the autoscaler falls back to it from a higher count (docs/product-rc4.md 9).
+would: the autoscaler falls back to it from a higher count (docs/product.md 9).
 """
 
 from __future__ import annotations

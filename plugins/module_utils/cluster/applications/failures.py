@@ -5,7 +5,7 @@
 """Which slices did not start, and which blueprints has the product removed because of that?
 
 The product removes a blueprint of which a slice cannot start, with all its slices
-(docs/product-rc4.md 9). Nobody wanted that, so it must not count as a wish. Only the members'
+(docs/product.md 9). Nobody wanted that, so it must not count as a wish. Only the members'
 events tell it from a deletion.
 """
 

@@ -106,7 +106,7 @@ def in_effect(told: Mapping[str, Schema], blueprints: Iterable[str]) -> dict[str
 
 
 def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:
-    """No slice of an application becomes active while it migrates (docs/product-rc4.md 9)."""
+    """No slice of an application becomes active while it migrates (docs/product.md 9)."""
     text = (
         "The migration %s of %s is not over. No slice can start meanwhile, and a restart of members"
         " would stop the application. Wait until it is over. %s"
@@ -120,7 +120,7 @@ def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:
 
 
 def holding(told: Mapping[str, Schema]) -> list[Finding]:
-    """Failed migrations that keep slices from starting (docs/product-rc4.md 9)."""
+    """Failed migrations that keep slices from starting (docs/product.md 9)."""
     text = (
         "The migration %s of %s has failed, and no instance of %s can start until it is repaired."
         " %s"

@@ -4,7 +4,7 @@
 
 """Where are the slices, and is every wanted instance active?
 
-A node runs one instance of a slice at most (docs/product-rc4.md 9).
+A node runs one instance of a slice at most (docs/product.md 9).
 """
 
 from __future__ import annotations

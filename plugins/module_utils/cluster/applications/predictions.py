@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What Aether refuses of an application, or cannot start (docs/product-rc4.md 9).
+"""What Aether refuses of an application, or cannot start (docs/product.md 9).
 
 It unloads the previous version before the new one loads, so a slice that fails there is an outage.
 """
@@ -39,7 +39,7 @@ def unloadable(manifests: Iterable[Manifest]) -> Iterator[Finding]:
 
 
 def conflicts(
-    slices: Collection[str], manifests: Mapping[str, Manifest], others: Iterable[Manifest]
+    slices: Collection[str], manifests: Mapping[str, Manifest], others: Iterable[Manifest] = ()
 ) -> Iterator[Finding]:
     """Refuse slices of a blueprint that do not fit together, or not to those of ``others``."""
     names = list(slices)

@@ -5,7 +5,7 @@
 """Can every member serve every route?
 
 A member serves a route if it runs the slice, or if its own table names a member that does. Else it
-answers 404, although every instance is active (docs/product-rc4.md 9).
+answers 404, although every instance is active (docs/product.md 9).
 """
 
 from __future__ import annotations

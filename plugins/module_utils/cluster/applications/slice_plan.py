@@ -5,7 +5,7 @@
 """Plans a change of slices, or refuses it, and compares it with what the members show.
 
 The product answers "applied" also to changes that it cannot make: too many instances, versions that
-it does not run, and slices of other blueprints (docs/product-rc4.md 9). So every change is checked
+it does not run, and slices of other blueprints (docs/product.md 9). So every change is checked
 here first, and is done only when every reliable member shows it.
 """
 
@@ -335,7 +335,7 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
 
     Each must show exactly the wanted instances, all active, with the wanted number and minimum. An
     instance on a member that does not answer does not count, whatever the others still show. They
-    name it by the id of its process (docs/product-rc4.md 3).
+    name it by the id of its process (docs/product.md 3).
     """
     reports = []
     silent = {view.id for view in look.views if not view.answers}

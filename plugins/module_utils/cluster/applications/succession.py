@@ -53,7 +53,7 @@ def slice_owners(
 def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[str, str]:
     """Blueprints whose slices another version of their id has taken over -> that one.
 
-    They stay listed (docs/product-rc4.md 9). ``running``: slices with instances.
+    They stay listed (docs/product.md 9). ``running``: slices with instances.
     """
 
     def rank(document: Document) -> tuple[bool, Any]:

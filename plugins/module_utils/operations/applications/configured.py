@@ -4,7 +4,7 @@
 
 """What the members are configured with: ports, repositories and sections.
 
-The API shows only overrides (docs/product-rc4.md 9), so ``aether.toml`` is read on the hosts.
+The API shows only overrides (docs/product.md 9), so ``aether.toml`` is read on the hosts.
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@
 """Sends the writes of a plan, and waits until the members show it.
 
 The product answers "applied" before a change is made, and sometimes never makes it. A write that
-ends with an error may have been made (docs/product-rc4.md 7). So only the members' views count.
+ends with an error may have been made (docs/product.md 7). So only the members' views count.
 """
 
 from __future__ import annotations

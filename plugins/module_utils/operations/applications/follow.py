@@ -5,7 +5,7 @@
 """Follows a change of slices that was sent, and notices if it cannot come about.
 
 A slice does not start, the cluster rejects the change, or something else changes the slice. A
-running slice also keeps its count, whatever its new blueprint says (docs/product-rc4.md 9).
+running slice also keeps its count, whatever its new blueprint says (docs/product.md 9).
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@
 """Holds the counts of slices that run already against the autoscaler.
 
 Only a blueprint sets the thresholds, so it is applied again. A slice keeps its running count then,
-and no instance starts or unloads (docs/product-rc4.md 9).
+and no instance starts or unloads (docs/product.md 9).
 """
 
 from __future__ import annotations

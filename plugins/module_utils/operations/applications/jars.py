@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The JARs of slices, where the members look for them (docs/product-rc4.md 10).
+"""The JARs of slices, where the members look for them (docs/product.md 10).
 
 That is on the disks of their hosts. The cluster's own repository gets them, too, if the members ask
 it first, or if the task does not reach the hosts.

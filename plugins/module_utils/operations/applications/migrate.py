@@ -5,7 +5,7 @@
 """Runs the migrations of a new version while the former one still serves.
 
 The product would unload the slices at once, also if a migration then fails. So it first gets a JAR
-with the migrations and the blueprint that runs (docs/product-rc4.md 9).
+with the migrations and the blueprint that runs (docs/product.md 9).
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@
 """Which hosts lack the JARs of what the cluster runs? Also module _aether_slice_jars, which copies
 them.
 
-A member that restarts without a JAR loses its instances of that slice (docs/product-rc4.md 10).
+A member that restarts without a JAR loses its instances of that slice (docs/product.md 10).
 """
 
 from __future__ import annotations

@@ -4,7 +4,7 @@
 
 """Compares the consumers and scheduled tasks that slices declare with those that the API lists.
 
-Only the JARs declare them (docs/product-rc4.md 9). Without the hosts' disks, as in the exporter, a
+Only the JARs declare them (docs/product.md 9). Without the hosts' disks, as in the exporter, a
 slice is expected to keep what was listed for it before.
 """
 
