@@ -134,8 +134,8 @@ def configure(
     for name, value in given.items():
         if error := _error(name, value):
             errors.append(f"aether_config: {name} {error}.")
-        elif section := NO_EFFECT.match(name):
-            remarks.append(f"aether_config: {section[1]} has no effect in this Aether version.")
+        elif ignored := NO_EFFECT.match(name):
+            remarks.append(f"aether_config: {ignored[1]} has no effect in this Aether version.")
     errors += _of_access(given, access, keys)
     sections: dict[str, str] = defaultdict(str)
     environment, private = {}, False

@@ -206,7 +206,7 @@ def test_every_variable_counts_in_every_place(project):
     last = expected["settings"][-1]
     assert [name for name in public if last[name] in (None, public[name].get("default"))] == []
     assert (last["aether_heap"], last["aether_jar"]) == ("3g", str(project.jar))
-    assert expected["endpoints"][2] == "id-n3=https://127.0.0.3:1"
+    assert expected["endpoints"][2] == f"id-n3=https://127.0.0.3:{VALUES['aether_management_port']}"
     assert "id-n3:127.0.0.3:9000" in str(expected["steps"]), expected["refusals"]
 
     project.succeeds(plays, **others)
