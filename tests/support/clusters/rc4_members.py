@@ -71,7 +71,8 @@ class Members(Cluster):
         fault = self.write_faults.get(host) or ""
         if not fault or fault.endswith("_after"):
             response = await super()._handle(host, application, request)
-            if response.status < 300:  # not the invalid request that tests a key's role
+            # Requests that only test a key's role, or whether writes work, change nothing.
+            if response.status < 300 and not request.path.endswith("/aether.none"):
                 self.writes.append(f"{request.method} {request.path}")
             if not fault:
                 return response

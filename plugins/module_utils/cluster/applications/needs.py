@@ -15,8 +15,6 @@ from .libraries import Library
 KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
 DEFAULT_PORT = 8070
 PORT = re.compile(r"[1-9][0-9]{0,4}")
-# With aether_app_access: public, every caller has these roles on the April builds.
-ROLES_OF_EVERYBODY = ("role:admin", "role:service")
 
 
 class Resource(NamedTuple):
@@ -42,13 +40,6 @@ class Route(NamedTuple):
     def prefix(self) -> str:
         """The path without its parameters, by which the cluster knows the route."""
         return self.path.partition("{")[0].rstrip("/")
-
-    @property
-    def is_opened_by_public_access(self) -> bool:
-        """Whether it is protected, and aether_app_access: public lets everybody in (April)."""
-        if self.users == "role":
-            return self.security.lower() in ROLES_OF_EVERYBODY
-        return self.users not in ("public", "unspecified", "")
 
 
 class Handler(NamedTuple):

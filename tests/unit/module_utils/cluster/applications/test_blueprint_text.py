@@ -53,9 +53,9 @@ def test_a_saved_file_stays_whole_when_the_cluster_has_other_minimums(text):
 
 @pytest.mark.parametrize("text", FORMS.values(), ids=FORMS)
 @pytest.mark.parametrize("mark, line_end", [("", "\n"), ("\ufeff", "\r\n")])
-def test_slices_without_instances_get_the_default_of_the_version(text, mark, line_end):
+def test_slices_without_instances_get_the_default(text, mark, line_end):
     given = mark + text.replace("instances = 3\n", "").replace("\n", line_end)
-    found, findings, _remarks = blueprints.read_for(given, lambda: blueprints.Floor(3, 2))
+    found, findings, _remarks = blueprints.read_user_blueprint(given)
     assert findings == []
     assert tomllib.loads(found.text) == tomllib.loads(text)
 

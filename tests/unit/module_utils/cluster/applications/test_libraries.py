@@ -15,11 +15,16 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import as_node_writes
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (
+    BEGUN,
+    Event,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
     slice_jars,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from support.clusters.rc4_members import Members
 from support.files.slice_jars import SHARED, slice_jar
 
@@ -70,7 +75,7 @@ def test_libraries_and_called_slices_reach_each_host_or_are_refused(cluster):
 
 
 @pytest.mark.lengthy
-def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster):
+def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster, monkeypatch):
     """A library stays for good."""
 
     def last_needed(hours):
@@ -79,6 +84,8 @@ def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster):
 
     build_the_rest(cluster)
     folder, first = cluster.hosts.folders["n1"], "org.example:cart:1.0.0"
+    begun = [Event("", BEGUN, artifact=first)]  # the simulated node tells only failures
+    monkeypatch.setattr(Session, "events", lambda *_asked: begun)
     release(cluster, "1.0.0")
     release(cluster, "1.1.0", SHARED)
     last_needed(hours=5)

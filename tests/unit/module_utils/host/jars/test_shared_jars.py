@@ -11,7 +11,6 @@ import grp
 import os
 import pwd
 import shutil
-from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -58,7 +57,7 @@ class Pair:
     def unit(self, name, java_options=()):
         given = self.host.given(name, user=USER, user_group=GROUP, java_options=list(java_options))
         variables = {f"aether_{option}": given[option] for option in given if option != "group"}
-        return NodeFiles(variables, replace(NO_STEP, api="v1")).unit()
+        return NodeFiles(variables, NO_STEP).unit()
 
     def write_unit(self, name, java_options=()):
         self.host.write(f"units/{name}.service", self.unit(name, java_options))

@@ -135,7 +135,7 @@ def test_a_member_that_the_inventory_lacks_needs_no_new_node(complete):
     complete.lose_member()
     known = complete.cluster.endpoint_list(["n1", "n2", "n3", "n4"])
     message = complete.refusal(blueprint, artifact=CART, instances=5, endpoints=known)
-    assert "n5 is not in the inventory. Run status" in message
+    assert "n5-1 is not in the inventory. Run status" in message
     assert "add_node" not in message
 
 

@@ -133,7 +133,7 @@ def test_a_count_that_has_drifted_beyond_the_remaining_members_refuses_no_remova
         steps = [SimpleNamespace(seats=3, node=node) for node in want.remove]
         plan = planned_counts.planned_counts(session, CountRule(), want, steps)
         assert plan_checks.without_place(look, want.remove, "")
-        return plan_checks.without_place(plan.during_steps(look), want.remove, "")
+        return plan_checks.without_place(plan.with_fitted(look), want.remove, "")
 
     cluster.scale(CART, 5)
     assert cluster.task(SimpleNamespace(ARGUMENT_SPEC={}, run=refusals)) == []
