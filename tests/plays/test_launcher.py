@@ -40,7 +40,8 @@ def lab(cluster):
 
 
 def launcher_says(lab, host, text):
-    return text in lab.shell(host, "journalctl --unit=aether --lines=3")
+    this_start = "_SYSTEMD_INVOCATION_ID=$(systemctl show aether --property=InvocationID --value)"
+    return text in lab.shell(host, f"journalctl {this_start} --output=cat")
 
 
 def test_the_adapter_hides_a_printed_admin_key(cluster):
@@ -85,7 +86,8 @@ def test_a_drained_member_stays_down_over_a_reboot(lab):
     lab.power_on("n3")
     lab.wait(lambda: launcher_says(lab, "n3", "has stopped or drained it"), "the launcher to wait")
     assert not lab.runs("n3")
-    assert "not running" in failure(f"{lab.ips['n3']}:{KEEPER}", "GET", "/ready")
+    keeper = f"{lab.ips['n3']}:{KEEPER}"
+    lab.wait(lambda: "not running" in str(failure(keeper, "GET", "/ready")), "the health check")
     set_state("active")
     assert lab.serves()
 
