@@ -118,6 +118,7 @@ def test_who_had_to_type_passwords_is_told_what_to_run(options, monkeypatch):
     assert callback.gather([]) == callback.BY_HAND
 
 
+@pytest.mark.lengthy
 @pytest.mark.every_core
 def test_a_play_that_stops_gathers_a_bundle(tmp_path):
     """While it restarts a member. Its hosts cannot be reached."""

@@ -187,7 +187,7 @@ def _keepers(params: Options, session: Session) -> dict[str, Report]:
 
 def _held(session: Session) -> list[Finding]:
     """Failed migrations, where they keep slices from starting."""
-    told = session.ask_witness(session.dialect.holding_schemas) or {}
+    told = session.ask_witness(session.dialect.schemas) or {}
     schemas = in_effect(told, session.last.witness.blueprints)
     return [
         flagged("failed_migration", finding.sentence, database=section)

@@ -24,6 +24,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from support.clusters.fakes import host, run
 from support.hosts.watching_shop import CART, shop
 
+pytestmark = pytest.mark.lengthy
+
 
 class Measured:
     def __init__(self, cluster):

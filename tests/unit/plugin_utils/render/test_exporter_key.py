@@ -71,17 +71,15 @@ def test_it_never_gets_the_secret():
 
 
 def refusal(lines_of_exporter, keys):
-    own = {"aether_api_keys": keys}
+    own = {"aether_api_keys": keys, "aether_cluster_secret": SECRET}
     read = {"results": [{"item": "m1", "content": b64encode(lines_of_exporter.encode())}]}
     cluster = {"hostvars": {"n1": own, "m1": {}}, "groups": GROUPS, "inventory_hostname": "n1"}
     inventory = Inventory({**own, **cluster, "aether__exporter_secrets": read})
     return lockout(inventory, inventory.here, is_rotation=True)
 
 
-def test_the_first_keys_are_accepted_after_the_advised_playbook():
+def test_new_keys_are_refused_only_if_they_lock_the_exporter_out():
     keys = [ADMIN, VIEWER]
-    advice = refusal(secret_lines(), keys)
-    assert "First run the playbook monitoring" in advice
-    assert "Rotate" not in advice
+    assert refusal(secret_lines(cluster_secret=SECRET), keys) == ""
     assert refusal(secret_lines(api_keys=keys), keys) == ""
     assert "Rotate" in refusal(secret_lines(api_keys=keys), [ADMIN, NEXT_VIEWER])

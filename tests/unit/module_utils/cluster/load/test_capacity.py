@@ -45,7 +45,7 @@ from hypothesis import strategies as st
 from support.clusters.fakes import host, parameters, run
 from support.hosts.watching_shop import shop
 
-pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick")]
+pytestmark = pytest.mark.usefixtures("quick")
 
 DEVELOPMENT = "development"
 MOST = 9
@@ -84,6 +84,7 @@ wanted = st.dictionaries(
 )
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(loads, profiles, wanted, st.sets(st.integers(0, 8)))
 def test_the_count_is_odd_and_within_what_is_allowed_and_the_action_goes_with_it(
@@ -101,6 +102,7 @@ def test_the_count_is_odd_and_within_what_is_allowed_and_the_action_goes_with_it
     }
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(loads, profiles, wanted)
 def test_fewer_nodes_only_where_all_are_idle_and_the_rest_carries_it_and_could_lose_one(
@@ -140,6 +142,7 @@ def test_members_leave_only_below_30_percent_and_if_none_is_busy(cpus, action):
     assert advise(members).action == action
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(st.integers(1, 9), st.floats(0, 1))
 def test_the_formula_is_the_runbooks(count, cpu):
@@ -261,6 +264,7 @@ def test_a_host_against_its_row_of_the_table_and_against_its_heap(
 # --- before members are stopped -------------------------------------------------------------------
 
 
+@pytest.mark.lengthy
 @settings(deadline=None)
 @given(loads, st.sets(st.integers(1, 9)), st.booleans())
 def test_who_is_left_carries_it_all(members, leaving, restarting):
@@ -416,6 +420,7 @@ def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three):
     )
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize(
     "how, why",
     [

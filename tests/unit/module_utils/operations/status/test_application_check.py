@@ -165,6 +165,7 @@ def test_the_exporter_tells_a_failure_from_a_closed_port(exporter, cluster):
     assert numbers.of_nodes("aether_application_checked") == {"n1": 1, "n2": 1, "n3": 0}
 
 
+@pytest.mark.lengthy
 @pytest.mark.parametrize("path", ["/hangs", "/closes", "/quotes"])
 def test_a_broken_application_costs_no_other_metric_and_no_secret(exporter, cluster, capsys, path):
     with broken_application() as port:
