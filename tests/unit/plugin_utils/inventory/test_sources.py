@@ -207,7 +207,7 @@ def test_every_variable_counts_in_every_place(project):
     assert [name for name in public if last[name] in (None, public[name].get("default"))] == []
     assert (last["aether_heap"], last["aether_jar"]) == ("3g", str(project.jar))
     assert expected["endpoints"][2] == f"id-n3=https://127.0.0.3:{VALUES['aether_management_port']}"
-    assert "id-n3:127.0.0.3:9000" in str(expected["steps"]), expected["refusals"]
+    assert "id-n3-1:127.0.0.3:9000" in str(expected["steps"]), expected["refusals"]
 
     project.succeeds(plays, **others)
     project.succeeds([probing("extra", vars=overruled)], "-e", "@book/values.json", **others)
