@@ -15,6 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     Graceful,
     MemberStep,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import Batch
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.gates import Gates
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
@@ -30,9 +31,9 @@ TYPOS = """
 from dataclasses import replace
 from {plugins}.module_utils.cluster.members.member_step import MemberStep
 step = MemberStep.from_data(dict())
-print(step.after_hook, replace(step, reboot=True))
+print(step.after_hook, replace(step, stays_member=True))
 print(step.after_hok)
-print(step.graceful and step.graceful.timeot)
+print(step.graceful and step.graceful.dely)
 replace(step, rebot=True)
 step.lost = ()
 """
@@ -64,7 +65,7 @@ def test_the_role_has_at_most_ten_derived_variables(role):
 
 
 def test_tasks_read_only_fields_that_a_step_has():
-    step = MemberStep("n1", "restart", graceful=Graceful("/mark")).as_data()
+    step = MemberStep(Step("n1", "restart"), graceful=Graceful("/mark")).as_data()
     known = {*step, *(f"graceful.{name}" for name in step["graceful"])}
     read = {field for _file, field in matches(r"(?<![/\w])aether__member_step\.([\w.]+)", YAML)}
     assert read and read <= known
@@ -88,7 +89,7 @@ def test_tasks_read_only_fields_that_a_plan_has(name, known):
 def test_tasks_read_each_decision_about_the_end_of_a_run():
     """A constant in place of one, such as ``require: majority``, would weaken the last checks."""
     read = {field for _file, field in matches(r"aether__run_end\.(\w+)", YAML)}
-    read_by_key = {"status_timeout", "may_restart"}
+    read_by_key = {"may_restart"}
     assert {field.name for field in fields(RunEnd)} - read <= read_by_key
 
 
@@ -101,4 +102,4 @@ def test_a_misspelled_field_fails_mypy():
     program = TYPOS.format(plugins="ansible_collections.pragmatica.aether.plugins")
     _code, output = run("mypy", "--command", program)
     errors = re.findall(r'error: .*(?:attribute|argument|Property) "(\w+)"', output)
-    assert errors == ["after_hok", "timeot", "rebot", "lost"], output
+    assert errors == ["after_hok", "dely", "rebot", "lost"], output

@@ -55,8 +55,8 @@ class Health:
     """``ids``: node ids from the inventory, in its order. ``views``: one for each endpoint.
 
     ``baseline``: ids of the members that were in sync when the operation
-    began. ``without``: check that the cluster survives losing these. ``empty_hosts``: members whose hosts
-    answer, and have no node.
+    began. ``without``: check that the cluster survives losing these. ``empty_hosts``: members
+    whose hosts answer, and have no node.
 
     ``presumes``: take the word of the others that the members of ``absent_running`` run. That is
     for reports only, because a dead node stays connected for a while (docs/product-rc4.md 3).

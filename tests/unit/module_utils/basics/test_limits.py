@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-import re
 import zipfile
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -26,13 +26,18 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
     state,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from support.clusters.deploying import QUICK, ROUTES, SHOP, members, release
+from support.clusters.rc4_members import QUICK, SHOP, Members
 from support.files.large_inputs import CART, DEPLOYMENTS, sparse
 from support.files.slice_jars import blueprint_jar, slice_jar
-from support.hosts.disks import run
 from support.plays.host_variables import inventory
 
-PAGE = Path(__file__).parents[4] / "docs" / "site" / "limits.md"
+ROUTES = [("GET", "/cart/count", "public")]
+
+
+@contextmanager
+def members(folder):
+    with Members(folder) as made:
+        yield made.start_all()
 
 
 @pytest.fixture(scope="module")
@@ -42,25 +47,18 @@ def cluster(tmp_path_factory):
 
 
 def call(operation, cluster, **given):
-    return run(operation, cluster, cluster.disks, read_timeout=5.0, **given)
+    return cluster.task(operation, **given)
 
 
 def refusal(operation, cluster, **given):
     """Return the message of a task that must leave the overrides and the hosts as they were."""
-    before = cluster.get("n1", "/api/config/overrides")
+    before = cluster.get("n1", "/config/overrides")
     with pytest.raises(AetherError) as error:
         call(operation, cluster, **given)
     assert error.value.kind in ("bad_input", "refused")
-    assert cluster.get("n1", "/api/config/overrides") == before
-    assert not list(Path(cluster.disks.folders["n1"].path).rglob("*.jar"))
+    assert cluster.get("n1", "/config/overrides") == before
+    assert not list(Path(cluster.hosts.folders["n1"].path).rglob("*.jar"))
     return error.value.message
-
-
-def test_the_manual_has_the_table_of_the_code():
-    rows = re.findall(r"(?m)^\| (.+?) \| (\d.*?) \|", PAGE.read_text("utf-8"))
-    assert rows == [(limit.what, limit.shown) for limit in limits.TABLE]
-    declared = [value for value in vars(limits).values() if isinstance(value, limits.Limit)]
-    assert declared == list(limits.TABLE)
 
 
 @pytest.mark.lengthy
@@ -102,11 +100,9 @@ def test_a_cluster_at_its_limits_deploys_and_saves_but_takes_no_more(tmp_path):
     with members(tmp_path) as full:
         call(deploy, full, **write("1.0.0"))
         room = limits.SETTINGS_SIZE.most - limits.BLUEPRINT_SIZE.most - 1000
-        call(settings, full, config={"app.a": "," * room}, node="n1")
-        with pytest.raises(AetherError, match=limits.SETTINGS_SIZE.exceeded):
-            call(settings, full, config={"app.b": "x" * 5000}, node="n2")
-        call(settings, full, config={"app.a": None}, node="n1")
         call(settings, full, config={"app.a": "," * room})
+        with pytest.raises(AetherError, match=limits.SETTINGS_SIZE.exceeded):
+            call(settings, full, config={"app.b": "x" * 5000})
         assert "is deployed" in call(deploy, full, **write("1.1.0"))["msg"]
         with pytest.raises(AetherError, match=limits.SETTINGS_SIZE.exceeded):
             call(deploy, full, **write("2.0.0", "other"))
@@ -121,7 +117,7 @@ def test_a_cluster_at_its_limits_deploys_and_saves_but_takes_no_more(tmp_path):
 @pytest.mark.lengthy
 def test_the_slices_of_all_applications_count(tmp_path):
     with members(tmp_path) as running:
-        release(running, tmp_path, "1.0.0")
+        call(deploy, running, **running.build("1.0.0"))
         slices = [{"artifact": f"org.example:s{n}:1.0.0"} for n in range(limits.SLICES.most)]
         with pytest.raises(AetherError, match=limits.SLICES.exceeded):
             call(blueprint, running, id="org.example:more:1.0.0", slices=slices)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A node of 1.0.0-rc4 is closed and encrypted by default, and a plan says what that changes."""
+"""A node is closed and encrypted by default, and a plan says what that changes."""
 
 import tomllib
 
@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members 
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import Membership
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Start, Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
 )
@@ -30,7 +30,7 @@ SECRET = "a secret of the cluster"
 SMALLEST = {"aether_cluster_secret": SECRET}
 ADMIN = {"key": "the-key-of-an-admin", "name": "ops", "role": "ADMIN"}
 VIEWER = {"key": "the-key-of-a-viewer", "name": "dashboard"}
-STEP = MemberStep("n1", "form", api="rc4", entries=("n1:a:8090", "n2:b:8090", "n3:c:8090"))
+STEP = MemberStep(Step("n1", "form", start=Start(entries=("n1:a:8090", "n2:b:8090", "n3:c:8090"))))
 PASSWORD = {"database": {"async_url": "postgresql://db/shop", "password": "sesame-street"}}
 
 
@@ -40,8 +40,8 @@ def files_of(**variables):
 
 
 def findings_of(**variables):
-    names = Membership(["n1", "n2", "n3"])
-    return " ".join(node_findings({**SMALLEST, **variables}, "rc4", names))
+    names = ["n1", "n2", "n3"]
+    return " ".join(node_findings({**SMALLEST, **variables}, names))
 
 
 def test_the_secret_alone_switches_on_tls_and_keys():
