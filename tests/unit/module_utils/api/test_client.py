@@ -187,7 +187,7 @@ def test_a_socks_proxy_names_its_library(monkeypatch):
 
 
 def test_the_environments_proxy_is_ignored_unless_asked_for(monkeypatch):
-    proxy, nobody = Listening(member("n1", ["n1"]), threading.Barrier(1)), parse_endpoints(["http://127.0.0.1:1"])
+    proxy, nobody = Listening("n1", threading.Barrier(1)), parse_endpoints(["http://127.0.0.1:1"])
     proxy.said["http://127.0.0.1:1/x"] = (200, {"through": "the proxy"})
     monkeypatch.setenv("http_proxy", "http://127.0.0.1:%d" % proxy.server_port)
     monkeypatch.setenv("no_proxy", "")
@@ -250,6 +250,7 @@ class Listening(http.server.ThreadingHTTPServer):
     daemon_threads = True
 
     def __init__(self, name, everybody):
+        self.said = {}  # by path, in place of the usual answer
         self.name, self.everybody, self.connections, self.asked = name, everybody, 0, []
         super().__init__(("127.0.0.1", 0), Answering)
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
@@ -265,7 +266,7 @@ class Answering(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self):
         self.server.asked.append(self.path)
-        status, document = frozen.Cluster().answer(self.server.name, "GET", self.path)
+        status, document = self.server.said.get(self.path) or frozen.Cluster().answer(self.server.name, "GET", self.path)
         try:
             if self.path == "/health/live":
                 self.server.everybody.wait(10)

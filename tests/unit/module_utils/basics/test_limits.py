@@ -26,7 +26,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
     state,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from support.clusters.rc4_members import QUICK, SHOP, Members
+from support.clusters.rc4_members import OPEN, QUICK, SHOP, Members
 from support.files.large_inputs import CART, DEPLOYMENTS, sparse
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.plays.host_variables import inventory
@@ -35,8 +35,8 @@ ROUTES = [("GET", "/cart/count", "public")]
 
 
 @contextmanager
-def members(folder):
-    with Members(folder) as made:
+def members(folder, toml=OPEN):
+    with Members(folder, toml) as made:
         yield made.start_all()
 
 
@@ -168,5 +168,5 @@ def test_migrations_that_the_clusters_own_repository_would_lose(tmp_path):
     jar = blueprint_jar(tmp_path / "shop.jar", SHOP % ("1.0.0", "1.0.0"))
     with zipfile.ZipFile(jar, "a", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("schema/V001__seed.sql", " " * 11 * limits.MIB)
-    with members(tmp_path, '"builtin", "local"') as uploading:
+    with members(tmp_path, OPEN + '[slice]\nrepositories = ["builtin", "local"]\n') as uploading:
         assert "shop.jar has 11 MB" in refusal(deploy, uploading, src=str(jar))

@@ -170,7 +170,6 @@ def test_a_message_names_the_variable_that_the_plays_pass(module):
         ("aether_deploy", "check_path", "aether_check_path", "'check_path'"),
         ("aether_deploy", "aether_jars", "aether_jars", "'jars'"),
         ("aether_deploy", "prune: true", "-e aether_prune=true", "prune: true"),
-        ("aether_drain", "allow: [no_room]", "-e aether_drain_allow=no_room", "allow: [no_room]"),
         ("aether_state", "aether_state_allow=counts", "aether_state_allow=counts", "allow: counts"),
         ("aether_info", "aether_api_key", "aether_api_key", "'api_key'"),
         ("aether_info", "aether_heap", "aether_heap", "aether_heap"),

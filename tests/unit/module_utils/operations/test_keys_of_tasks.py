@@ -11,7 +11,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import drain
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import settings
 from simrc4.testing import Cluster
 from support.clusters.fakes import run
@@ -41,12 +40,6 @@ def test_upload(three, tmp_path):
     given = {"artifact": name, "src": str(tmp_path / "cart.jar")}
     assert "the role OPERATOR" in refusal(artifact, three, api_key=VIEWER, **given)
     assert run(artifact, three, check_mode=True, api_key=OPERATOR, **given)["changed"]
-
-
-def test_drain(three):
-    given = {"name": "n3", "on_host": lambda *_given: {}}
-    assert "the role OPERATOR" in refusal(drain, three, api_key=VIEWER, **given)
-    assert run(drain, three, check_mode=True, api_key=OPERATOR, **given)["changed"]
 
 
 def test_a_logging_level_that_stays_needs_no_role(three):

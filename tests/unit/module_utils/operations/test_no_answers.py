@@ -122,7 +122,7 @@ def test_slices_that_nobody_shows_are_not_active():
     with silent_members() as silent:
         assert run(info, silent)["settled"] is False
         with Session(parameters(node, endpoints=silent.endpoint_list())) as session:
-            assert "It is unknown" in quorum_check.make_whole(session, 0.1)
+            assert "It is unknown" in quorum_check.wait_for_instances(session, 0.1)
 
 
 @pytest.mark.parametrize(("trouble", "codes"), [("hanging", ["migrating"]), ("not_aether", [])])
