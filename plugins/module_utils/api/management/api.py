@@ -37,7 +37,6 @@ class Api(Applications, CounterReads, Repository, Seats, Views):
     """
 
     NAME = "rc4"
-    CAN_APPLY = True
     STATUS = STATUS  # needs a key, if the node has any
     HEALTH = "/health/ready"  # every member answers it by itself, and at once
     CERTIFICATE = "/api/v1/certificates"
