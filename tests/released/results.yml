@@ -84,8 +84,6 @@ Look at the cluster:
     at_risk: []
     lost_messages: []
     problems: []
-    extra_instances: []
-    open: []
   settled: bool
   slice_table: *id002
   slices: &id010
@@ -304,7 +302,6 @@ Upload the JAR of a slice:
   cluster: *id004
   endpoints: *id002
   msg: str
-  not_on_disks: str
   quorum: *id008
   waited: *id011
 Release an application:
@@ -354,7 +351,6 @@ Apply a blueprint from a file:
   msg: str
   quorum: *id013
   remarks: *id001
-  restart: str
   rolled_back: null
   true_after: null
   waited: *id011
@@ -374,7 +370,6 @@ Apply a blueprint from data:
   msg: str
   quorum: *id013
   remarks: *id001
-  restart: str
   rolled_back: null
   true_after: float
   waited: *id011
@@ -393,7 +388,6 @@ Scale one slice:
   msg: str
   quorum: *id013
   remarks: *id001
-  restart: str
   rolled_back: null
   true_after: float
   waited: *id011
@@ -422,7 +416,6 @@ Delete a blueprint and its slices:
   msg: str
   quorum: *id013
   remarks: *id001
-  restart: str
   rolled_back: null
   true_after: float
   waited: *id011
@@ -440,7 +433,6 @@ Drain n3 for maintenance:
     restore: {}
     started_again: int
   endpoints: *id002
-  intent: null
   msg: str
   quorum:
     needed: int
@@ -463,7 +455,6 @@ Put n3 back on duty:
   cluster: *id004
   drain: *id015
   endpoints: *id002
-  intent: null
   msg: str
   quorum: *id013
   waited: *id011
@@ -472,7 +463,6 @@ Finish or undo interrupted drains:
   actions: *id001
   api: str
   changed: bool
-  cluster: *id004
   drain:
     node: null
     state: null
@@ -481,9 +471,7 @@ Finish or undo interrupted drains:
     restore: {}
     started_again: int
   endpoints: *id002
-  intent: null
   msg: str
-  quorum: *id013
   waited: *id011
 Change the greeting of a slice, and log more of the API:
   actions: *id012
@@ -519,10 +507,6 @@ Remove both again:
     config: {'*': str}
     logging: {}
   waited: *id011
-Repair the routes after another tool has scaled a slice down:
-  actions: *id001
-  changed: bool
-  msg: str
 Warn at the heap usage that the runbook names:
   actions: *id012
   api: str
@@ -647,7 +631,6 @@ Measure the load:
   changed: bool
   cluster: *id004
   endpoints: *id002
-  history: {history_mb: int, previous_mb: int, heap_mb: int, fits: bool, fitting_heap: str}
   members:
   - {node: str, cpu: float, heap: float, heap_max: int, requests: float, latency: float, latency_rise: float, trouble: str, down: bool, samples: int, missed: int,
     machine: null, cores: float, measured: bool, host_cpu: null}

@@ -35,6 +35,7 @@ def formed_hosts(folder):
     shutil.copytree(build, folder, dirs_exist_ok=True)
     shutil.copytree(build, folder / ".m2/repository")
     with closing(LocalHosts(folder)) as hosts:
+        hosts.variables["aether_config"] = {"database": {"name": "shop"}}  # for the migration
         hosts.form()
         for name in ("invoices", "reports"):
             put_jar(hosts, name)
