@@ -192,6 +192,7 @@ def test_deleting_what_is_not_there_is_nothing():
 
 
 @given(st.integers(1, 9), st.integers(1, 9), st.integers(1, 3), st.integers(1, 3))
+@pytest.mark.lengthy
 def test_a_plan_either_waits_for_what_can_be_had_or_is_refused(count, wanted, now, least):
     view = seen(deployed(cart=(now, min(now, least))))
     own = blueprints.Document("org.example:all:1.0.0", {CART: count})

@@ -80,6 +80,7 @@ def test_only_its_name_scales_a_singleton():
 
 
 @given(st.integers(1, 9), st.integers(3, 7), st.integers(1, 4), st.integers(4, 9))
+@pytest.mark.lengthy
 def test_the_short_form_corrects_what_a_name_refuses(count, members, minimum, maximum):
     text = f'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "{CART.artifact}"\n'
     text += f"instances = 4\nminAvailable = {minimum}\nmaxInstances = {maximum}\n"

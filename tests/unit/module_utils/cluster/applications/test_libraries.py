@@ -56,6 +56,7 @@ def build_the_rest(cluster):
             jar.writestr("Library.class", name)
 
 
+@pytest.mark.lengthy
 def test_libraries_and_called_slices_reach_each_host_or_are_refused(cluster):
     with pytest.raises(AetherError) as error:
         release(cluster, "2026.01.05", check_mode=True)

@@ -52,6 +52,7 @@ def test_what_is_released_and_what_was_not(cluster):
     assert (shop["since"], shop["outcome"]) == (None, None), "another tool has applied it"
 
 
+@pytest.mark.lengthy
 def test_a_failed_migration_is_explained_and_runs_again(cluster):
     cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
     cluster.switch_all(bad_migration="V001")

@@ -186,6 +186,7 @@ def test_deploy_takes_the_counts_of_the_inventory(cluster, more):
     assert not cluster.task(deploy, **options)["changed"]
 
 
+@pytest.mark.lengthy
 def test_without_the_variable_deploy_warns_of_a_lower_count(cluster):
     cluster.task(deploy, **cluster.build("1.0.0", "instances = 4\n") | UNCHECKED)
     plan = cluster.task(deploy, check_mode=True, **cluster.build("1.0.0"))
@@ -210,6 +211,7 @@ def test_only_scale_slices_takes_away_what_the_autoscaler_has_added(cluster):
     assert not cluster.task(blueprint, slice_instances="40%")["changed"]
 
 
+@pytest.mark.lengthy
 def test_a_named_count_below_the_minimum_is_refused(cluster):
     options = cluster.build("1.0.0", "instances = 4\nminAvailable = 4\n") | UNCHECKED
     cluster.task(deploy, **options)

@@ -86,6 +86,7 @@ def test_the_life_of_an_application_of_twenty_slices(tmp_path):
 
 
 @pytest.mark.parametrize("keeps", [True, pytest.param(False, marks=pytest.mark.slow)])
+@pytest.mark.lengthy
 def test_the_number_in_the_blueprint_counts_and_the_outage_is_announced(tmp_path, keeps):
     with FiveMembers(tmp_path, keeps_instance_count=keeps, slice_delay=9).start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
@@ -161,6 +162,7 @@ def test_what_the_cluster_has_rolled_back_is_shown_saved_and_returned_to(tmp_pat
         assert cluster.refusal(deploy, **cluster.build("1.1.0") | late).data["rolled_back"]
 
 
+@pytest.mark.lengthy
 def test_a_removed_blueprint_is_noticed_without_its_events(tmp_path, monkeypatch):
     with Members(tmp_path, slice_fail="1.1.0").start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
@@ -223,6 +225,7 @@ def test_a_failed_migration_holds_its_application_until_it_is_corrected(tmp_path
         assert cluster.serving() == {"org.example:cart:1.3.0"}
 
 
+@pytest.mark.lengthy
 def test_a_state_is_put_back_on_a_cluster_that_has_formed_anew(tmp_path):
     """Its nodes demand a key. The product's own backup has another threshold, which stays."""
     path = str(tmp_path / "state")
@@ -263,6 +266,7 @@ def test_many_notes_of_the_product_and_a_rejected_stream():
     assert "[streams.sold]" in sentence and sentence.endswith("no such key")
 
 
+@pytest.mark.lengthy
 def test_a_slow_start_is_waited_for_and_an_endless_one_is_no_success(tmp_path, monkeypatch):
     monkeypatch.setattr(entries, "OLD_AFTER", 0.1)
     with Members(tmp_path, slice_delay=60.0).start_all() as cluster:
@@ -273,6 +277,7 @@ def test_a_slow_start_is_waited_for_and_an_endless_one_is_no_success(tmp_path, m
         assert "ACTIVATING" in cluster.refusal(deploy, auto_revert=False, **endless).message
 
 
+@pytest.mark.lengthy
 def test_a_member_that_lacks_a_route_is_named(tmp_path, monkeypatch):
     with FiveMembers(tmp_path).start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0"))

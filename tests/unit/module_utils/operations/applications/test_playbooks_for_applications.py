@@ -34,6 +34,7 @@ pytestmark = pytest.mark.usefixtures("quick_deployments")
 LAG = "entity.checkpoint.lag.max"
 
 
+@pytest.mark.lengthy
 def test_the_built_in_threshold_is_state_only_with_other_levels(tmp_path):
     path = str(tmp_path / "state")
     with Members(tmp_path).start_all() as cluster:
@@ -59,6 +60,7 @@ def test_a_state_that_was_saved_with_the_built_in_threshold_does_not_differ():
 
 
 @pytest.mark.parametrize("has_run", [False, True])
+@pytest.mark.lengthy
 def test_a_failed_migration_holds_no_member_once_its_application_is_gone(tmp_path, has_run):
     with Members(tmp_path, DATABASE, bad_migration="bad").start_all() as cluster:
         if has_run:
