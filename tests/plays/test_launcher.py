@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import time
+
 import pytest
 from client import failure
 from lab import KEEPER, LOCK, THREE, Lab
@@ -146,7 +148,8 @@ def test_the_keepers_restore_the_state_after_a_power_cut(cluster):
     before = cluster.node_ids()
     cluster.power_off(*THREE)
     cluster.power_on("n1", "n2")
-    cluster.wait(lambda: launcher_says(cluster, "n1", "n3"), "the launcher to miss n3")
+    cluster.wait(lambda: launcher_says(cluster, "n1", "n1 waits: "), "the launcher to wait")
+    time.sleep(10)  # two hosts of three must not form a cluster by themselves
     assert not cluster.runs("n1") and not cluster.runs("n2")
 
     cluster.power_on("n3")
