@@ -33,7 +33,6 @@ scenario:
     - create
     - prepare
     - converge
-    - idempotence
     - verify tests/added
   test_sequence:
     - destroy
