@@ -97,19 +97,6 @@ class Document:
     rolled_back: Mapping[str, str] = field(default_factory=dict)
 
 
-@dataclass(frozen=True)
-class Floor:
-    """The fewest ``instances`` that a release takes for a slice, and the lowest ``minimum``.
-
-    A blueprint that names no instances gets that number.
-    """
-
-    instances: int = 1
-    minimum: int = 1
-    holds_counts: bool = True  # whether a count is also the minimum
-    counts_drift: bool = False  # whether the autoscaler changes counts without a real load
-
-
 def few_instances(artifact: str, instances: int, minimum: int = 0) -> list[Finding]:
     """Refuse a count or a minimum that Aether does not take (docs/product.md 9)."""
     if instances < FEWEST_INSTANCES:

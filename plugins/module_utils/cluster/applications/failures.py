@@ -33,10 +33,13 @@ PASSING = (
     "Resource temporarily unavailable",
 )
 NOT_IN_STORE = " not present in SliceStore during "  # such a cause, too, after the slice's name
-# The reason of a member that had just started, and could not write yet.
-STARTED_EARLY = "Consensus operation timed out"
 # Causes that the product takes for lasting, although only its own timing was wrong.
-RACES = ("No endpoint found for", "but not found in SliceStore", "Slice not loaded", STARTED_EARLY)
+RACES = (
+    "No endpoint found for",
+    "but not found in SliceStore",
+    "Slice not loaded",
+    "Consensus operation timed out",  # a member that has just started cannot write yet
+)
 
 
 class Event(NamedTuple):

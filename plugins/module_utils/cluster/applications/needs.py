@@ -84,7 +84,6 @@ class MemberSettings(NamedTuple):
     sections: frozenset[str]
     access: str
     port: int
-    missed: frozenset[str] = frozenset()
     is_known: bool = True
 
 
