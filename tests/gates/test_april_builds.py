@@ -29,17 +29,18 @@ WorkingDirectory=/var/lib/aether
 EnvironmentFile=-/etc/aether/aether.env
 EnvironmentFile=-/etc/aether/secrets.env
 ExecStart=java -jar /opt/aether/current/aether-node.jar --config=/etc/aether/aether.toml \
---node-id={name} --peers=n1:127.0.0.1:1,n2:127.0.0.1:2,n3:127.0.0.1:3
+--node-id={name} --peers={peers}
 """
 
 
 def install_april_build(hosts):
+    peers = ",".join(f"{name}:127.0.0.1:{hosts.cluster.ports(name)[1]}" for name in hosts.names)
     for name in hosts.names:
         host = hosts[name]
         release = host.path("/opt/aether/releases/0123456789ab")
         node_jar(release / "aether-node.jar", pom=ALPHA)
         host.path("/opt/aether/current").symlink_to(release)
-        host.write(UNIT, APRIL_UNIT.format(name=name))
+        host.write(UNIT, APRIL_UNIT.format(name=name, peers=peers))
         host.write("/etc/aether/aether.toml", "# Managed by the collection pragmatica.aether.\n")
         host.write("/opt/aether/booting.py", "")
 
