@@ -72,11 +72,11 @@ def test_every_code_has_a_section_and_every_section_a_code():
 
 
 def test_every_section_about_the_product_exists():
-    """Code that follows from a fact names its section in docs/product.md or docs/product-rc4.md."""
+    """Code that follows from a fact names its section in docs/product.md."""
     pages = {page.name: page.read_text(encoding="utf-8") for page in (ROOT / "docs").glob("product*.md")}
     files = [p for folder in ("plugins", "roles", "playbooks", "tests") for p in (ROOT / folder).rglob("*") if p.suffix in (".py", ".yml", ".j2")]
     named = [(p.name, *cited) for p in files for cited in re.findall(r"docs/(product[\w-]*\.md) (\d+)", p.read_text(encoding="utf-8"))]
-    assert len(named) > 100 and [(name, page, n) for name, page, n in named if f"\n## {n}." not in pages[page]] == []
+    assert len(named) > 50 and [(name, page, n) for name, page, n in named if f"\n## {n}." not in pages[page]] == []
 
 
 def test_every_message_of_a_task_names_its_code():

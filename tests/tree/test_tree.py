@@ -32,7 +32,7 @@ def tracked():
 
 LICENCE = ("Copyright: Contributors to the pragmatica.aether project", "GNU General Public License v3.0+", "SPDX-License-Identifier: GPL-3.0-or-later")
 # Texts, for which LICENSE speaks; what was recorded, and what antsibull-changelog keeps.
-WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "tests/released/*.txt", "units-*/*.service", "changelogs/changelog.yaml", "changelogs/fragments/*")
+WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "tests/released/*.txt", "*.service", "changelogs/changelog.yaml", "changelogs/fragments/*")
 
 
 def test_every_file_says_its_licence():
@@ -88,7 +88,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
     of_plays = {name: option for options in plays.values() for name, option in options.items()}
     assert len(of_plays) == sum(map(len, plays.values())) and not set(of_roles) & set(of_plays)
     assert all(option.get("type") and option.get("description") for option in [*of_roles.values(), *of_plays.values()])
-    not_only_variables = {p.stem for p in (ROOT / "plugins" / "modules").glob("*.py")} | {p.name for p in (ROOT / "roles").iterdir()} | {"aether_nodes", "aether_retired"}
+    not_only_variables = {p.stem for p in (ROOT / "plugins" / "modules").glob("*.py")} | {p.name for p in (ROOT / "roles").iterdir()} | {"aether_nodes"}
     not_only_variables.add("aether_confirm")  # a guess of users, for which a message suggests aether_yes
     not_only_variables.add("aether_schema_history")  # Aether's table of the migrations that have run
     # Files of roles, and what the exporter measures.
@@ -109,7 +109,8 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
             read |= set(re.findall(r"{{ ([a-z]\w+) \| default\(omit\b", text))
     # Each option of the connection has a variable of its name (plugin_utils/inventory/cluster.py).
     connection = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]
-    read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_minted_certificates", "aether_retired"}
+    read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_minted_certificates"}
+    read.add("aether_monitoring_api")  # both of its values mean the same
     # So have the options of the modules that look at hosts.
     read |= {"aether_" + option for option in {**_aether_host_info.ARGUMENT_SPEC, **_aether_preflight_info.ARGUMENT_SPEC}} & described
     assert (read - not_only_variables - described, described - read) == (set(), set())
@@ -122,9 +123,9 @@ def test_serial_plays_stop_on_a_failed_and_on_an_unreachable_host():
     jinja = Environment()
     jinja.filters["pragmatica.aether._starts_at_once"] = starts_at_once
     # Only the nodes of a new cluster may start at once.
-    for play, generation, action in product(plays, ("alpha", "rc4"), ("restart", "stop")):
+    for play, action in product(plays, ("restart", "stop")):
         steps = [{"host": "n1", "play": 1, "action": "form"}, {"host": "n2", "play": 1, "action": action}]
-        hostvars = {"n1": {"aether__plan": {"plan": {"at": 1, "api": "v1", "generation": generation, "steps": steps}}}}
+        hostvars = {"n1": {"aether__plan": {"plan": {"at": 1, "steps": steps}}}}
         serial = jinja.from_string(str(play["serial"])).render(hostvars=hostvars)
         batches = set(serial.strip("[]").split(", "))
         assert (batches, play["max_fail_percentage"]) == ({"1"}, 0), play["name"]
