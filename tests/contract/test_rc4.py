@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The simulated rc4 node against docs/product-rc4.md, on a virtual clock."""
+"""The simulated rc4 node against docs/product.md, on a virtual clock."""
 
 from __future__ import annotations
 

@@ -5,7 +5,7 @@
 """Asks the application on every member again and again, as its users would.
 
 Only this shows whether a version works: to the product, a slice that answers every request with an
-error is healthy (docs/product-rc4.md 9).
+error is healthy (docs/product.md 9).
 """
 
 from __future__ import annotations

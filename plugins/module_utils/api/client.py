@@ -8,7 +8,7 @@ A host that lacks httpx sends them with ``standard_http.py``, and so does every 
 
 A request is a read, a probe (a POST that changes nothing) or a write. Reads are
 repeated after network errors, from overloaded nodes, and while the answer is "not yet". A write
-that ends with an error may have been applied (docs/product-rc4.md 7), so it is repeated only after
+that ends with an error may have been applied (docs/product.md 7), so it is repeated only after
 a read has shown that it had no effect.
 
 Answers are untrusted. Each has a deadline and a maximum size. Its document is exact, and what a

@@ -4,7 +4,7 @@
 
 """Makes client certificates from the cluster's secret, and tells when certificate files expire.
 
-Every node derives the same certificate authority from the secret (docs/product-rc4.md 2), and so
+Every node derives the same certificate authority from the secret (docs/product.md 2), and so
 does this module. A task's client certificate is valid for an hour, the longest time that it may
 run, and is not written to a disk. A host may lack the library, so it gets certificates from the
 controller.
@@ -35,7 +35,7 @@ try:
 except ImportError:
     x509 = None  # type: ignore[assignment]
 
-# docs/product-rc4.md 2: HKDF-SHA256 of the secret, as a number below the order of P-256.
+# docs/product.md 2: HKDF-SHA256 of the secret, as a number below the order of P-256.
 SALT, INFO, LENGTH = b"aether-ca-seed", b"aether-ca-key-v1", 32
 ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 AUTHORITY = "Aether Cluster CA"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which release a running node is (docs/product-rc4.md 1)."""
+"""Which release a running node is (docs/product.md 1)."""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ import time
 from .deadlines import time_left
 from .endpoints import EndpointTrouble
 
-# Parts of the errors of 1.0.0-rc4 (docs/product-rc4.md 9).
+# Parts of the errors of 1.0.0-rc4 (docs/product.md 9).
 PHRASES = (
     "is not yet promoted",
     "Stream config not yet visible",

@@ -6,7 +6,7 @@
 
 A wrong type raises EndpointTrouble, so a member with wrong answers counts as unreadable. Unknown
 fields are ignored. Missing ones have a default, because the product omits empty values
-(docs/product-rc4.md 7).
+(docs/product.md 7).
 
 Read a string with ``exact`` if it is saved or sent back, with ``text`` if it is a keyword or a
 label, and with ``sentence`` if a message quotes it.

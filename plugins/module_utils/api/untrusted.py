@@ -34,7 +34,7 @@ def parse_answer(data: bytes) -> Any:
     # The first count is quicker, but includes the text of strings.
     if _separators(data) > MOST_VALUES and _separators(STRING.sub(b"", data)) > MOST_VALUES:
         raise ValueError("too many values")
-    # Not strict: Aether leaves most control characters unescaped (docs/product-rc4.md 7).
+    # Not strict: Aether leaves most control characters unescaped (docs/product.md 7).
     reader = json.JSONDecoder(
         parse_int=_number, parse_float=_number, parse_constant=_number, strict=False
     )

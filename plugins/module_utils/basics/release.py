@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The releases of Aether, and which of them the collection operates (docs/product-rc4.md 1)."""
+"""The releases of Aether, and which of them the collection operates (docs/product.md 1)."""
 
 from __future__ import annotations
 

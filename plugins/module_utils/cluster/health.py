@@ -4,7 +4,7 @@
 
 """Who runs, who is in sync, who leads, and how many members can the cluster lose?
 
-A member is judged by its own answers, compared with those of the others (docs/product-rc4.md 8).
+A member is judged by its own answers, compared with those of the others (docs/product.md 8).
 
 A single member that names another leader breaks no majority, and is not counted on either.
 """
@@ -59,7 +59,7 @@ class Health:
     whose hosts answer, and have no node.
 
     ``presumes``: take the word of the others that the members of ``absent_running`` run. That is
-    for reports only, because a dead node stays connected for a while (docs/product-rc4.md 3).
+    for reports only, because a dead node stays connected for a while (docs/product.md 3).
     """
 
     ids: tuple[str, ...]
@@ -293,7 +293,7 @@ class Health:
         return max(len(self.with_state), len(self.baseline))
 
     def survives(self, lost: Set[str]) -> bool:
-        """True if the cluster survives losing these now (docs/product-rc4.md 3).
+        """True if the cluster survives losing these now (docs/product.md 3).
 
         Every remaining member in ``able`` must keep its quorum. They must be more than half of the
         members that are in sync, now or when the operation began.

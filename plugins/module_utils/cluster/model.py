@@ -5,7 +5,7 @@
 """Plain, immutable data about members: no HTTP, no Ansible.
 
 A :class:`View` has the answers of one endpoint.
-Views are never merged: what one member shows about another proves nothing (docs/product-rc4.md 8).
+Views are never merged: what one member shows about another proves nothing (docs/product.md 8).
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ class Trouble:
 
 @dataclass(frozen=True, order=True)
 class Instance:
-    """One slice instance as a member reports it; ``state`` as in docs/product-rc4.md 9."""
+    """One slice instance as a member reports it; ``state`` as in docs/product.md 9."""
 
     artifact: str
     node: str
@@ -109,7 +109,7 @@ class View:
     empty cluster.
     ``uptime``: seconds since its start.
 
-    An id lives as long as one process (docs/product-rc4.md 3). So all the fields above have
+    An id lives as long as one process (docs/product.md 3). So all the fields above have
     the names of members, and ``processes`` has the ids.
     """
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the critical warnings of Aether's event log that still hold (docs/product-rc4.md 9).
+"""Finds the critical warnings of Aether's event log that still hold (docs/product.md 9).
 
 A change of members causes only warnings of lower severities, or critical ones that end with it.
 """

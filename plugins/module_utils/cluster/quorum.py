@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Counts majorities (docs/product-rc4.md 3). A member counts by the seats that it knows."""
+"""Counts majorities (docs/product.md 3). A member counts by the seats that it knows."""
 
 from __future__ import annotations
 

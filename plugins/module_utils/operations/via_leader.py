@@ -4,7 +4,7 @@
 
 """Asks and writes through the leader, or another reliable member.
 
-A write that ended with an error may have been applied (docs/product-rc4.md 7). So it is sent again
+A write that ended with an error may have been applied (docs/product.md 7). So it is sent again
 only if the members do not show it.
 """
 

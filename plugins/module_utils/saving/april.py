@@ -4,7 +4,7 @@
 
 """Opens the states that were saved from a cluster of the April builds.
 
-Later versions of Aether cannot load their slices (docs/product-rc4.md 9). So only the settings of
+Later versions of Aether cannot load their slices (docs/product.md 9). So only the settings of
 such a state are restored.
 """
 

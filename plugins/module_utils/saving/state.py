@@ -4,7 +4,7 @@
 
 """The state of a cluster, its form in ``state.json``, and its checksum.
 
-The state is only in the members' memory, and is lost with the last of them (docs/product-rc4.md 3).
+The state is only in the members' memory, and is lost with the last of them (docs/product.md 3).
 """
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ class State:
 def dormant(state: State) -> dict[str, list[str]]:
     """Blueprint -> its slices that the cluster never started, although it answered "applied".
 
-    See docs/product-rc4.md 9. A restore could start them.
+    See docs/product.md 9. A restore could start them.
     """
     if state.counts is None:
         return {}

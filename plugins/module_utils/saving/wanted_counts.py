@@ -20,7 +20,7 @@ from .state import State, declared_counts
 def capped_slices(look: Look) -> frozenset[str]:
     """Name the slices that the autoscaler may have lowered because a member is away.
 
-    It cuts each count that it touches down to the live members (docs/product-rc4.md 9).
+    It cuts each count that it touches down to the live members (docs/product.md 9).
     """
     live = len(look.layout.on_duty)
     if live >= look.witness.cluster_size:

@@ -8,7 +8,7 @@
   one, whatever the ids of their blueprints are.
 * It is wanted when each of its slices has run. Until then the former version is.
 * It is not wanted any more when people have deleted it. The product also removes blueprints, of
-  which a slice cannot start (docs/product-rc4.md 9). Nobody wanted that.
+  which a slice cannot start (docs/product.md 9). Nobody wanted that.
 """
 
 from __future__ import annotations

@@ -10,7 +10,7 @@ aether__brings_jar: "{{ not aether__named_release and (aether__jar or aether__ja
 aether__user_group: "{{ lookup('pragmatica.aether._variable', 'aether_user_group', default=aether__host_group) }}"
 aether__host_group: "{{ (aether__host | default({})).default_group | default('aether') }}"
 # The checksum names the release on the hosts, because two builds may have one version
-# (docs/product-rc4.md 1).
+# (docs/product.md 1).
 aether__sha256: "{{ aether__jar | pragmatica.aether._jar_checksum(aether__jar_url, aether__jar_sha256) }}"
 aether__downloaded: "{{ aether_download_dir | expanduser | realpath }}/aether-node-{{ aether__wanted_release }}.jar"
 aether__local_jar: "{{ aether__downloaded if aether__jar_url else aether__jar | expanduser | realpath }}"

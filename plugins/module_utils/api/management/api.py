@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The management API of Aether (docs/product-rc4.md 7 to 10).
+"""The management API of Aether (docs/product.md 7 to 10).
 
 ``Api`` has each read and each write, and takes them from one file for each subject. A read takes
 the client and an endpoint, and raises EndpointTrouble. A write returns the request, and sends

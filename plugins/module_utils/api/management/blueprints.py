@@ -45,7 +45,7 @@ class Blueprints(Events, Settings):
         return "POST", "/api/v1/scale", {"artifact": artifact, "instances": instances}
 
     def apply(self, text: str) -> Write:
-        """Of a blueprint in TOML. The cluster may still reject it later (docs/product-rc4.md 9)."""
+        """Of a blueprint in TOML. The cluster may still reject it later (docs/product.md 9)."""
         return "POST", self.BLUEPRINT, text
 
     def not_bound(self, answer: Answer) -> list[str]:
@@ -78,7 +78,7 @@ class Blueprints(Events, Settings):
     def blueprint(self, client: Client, endpoint: Endpoint, identity: str) -> Data | None:
         """A blueprint of the cluster. None if the member does not have it. Raises EndpointTrouble.
 
-        The answer for an unknown one has an error text (docs/product-rc4.md 9). Only ask
+        The answer for an unknown one has an error text (docs/product.md 9). Only ask
         members in sync.
         """
         found = known(client, endpoint, below(self.BLUEPRINT, identity), "Blueprint not found")
@@ -190,7 +190,7 @@ class Blueprints(Events, Settings):
     ) -> tuple[dict[str, int], dict[str, int]]:
         """Artifact -> wanted instances: of all slices, and of those that a blueprint has.
 
-        The list of slices leaves out those without an instance (docs/product-rc4.md 9). It may have
+        The list of slices leaves out those without an instance (docs/product.md 9). It may have
         an old entry that all other members have forgotten. ``version`` is the wanted one.
         """
         listed = {

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads a member's counters: calls of its slices, and processor time (docs/product-rc4.md 8)."""
+"""Reads a member's counters: calls of its slices, and processor time (docs/product.md 8)."""
 
 from __future__ import annotations
 

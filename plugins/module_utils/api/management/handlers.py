@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Requests about scheduled tasks and consumers of streams (docs/product-rc4.md 9).
+"""Requests about scheduled tasks and consumers of streams (docs/product.md 9).
 
 A read returns None if the release has another path or another form. That is no fault of the member.
 """

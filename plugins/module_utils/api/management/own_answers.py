@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a node says of itself, and under which name (docs/product-rc4.md 8)."""
+"""What a node says of itself, and under which name (docs/product.md 8)."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Requests to the cluster's own repository of JARs (docs/product-rc4.md 10)."""
+"""Requests to the cluster's own repository of JARs (docs/product.md 10)."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Requests that change the members: seats, auto-heal and drains (docs/product-rc4.md 4 to 6)."""
+"""Requests that change the members: seats, auto-heal and drains (docs/product.md 4 to 6)."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class Seats:
         return states.get(node_id) == "READY"
 
     def drain(self, node: str) -> Write:
-        """``node``: the id of a process. It cannot be undone (docs/product-rc4.md 6).
+        """``node``: the id of a process. It cannot be undone (docs/product.md 6).
 
         Without ``force``, a slice at its minimum would make the node stop without a drain.
         """
@@ -49,7 +49,7 @@ class Seats:
     def said_no(self, answer: Answer) -> str:
         """The reason of a refused drain, else empty.
 
-        Such a refusal is HTTP 200 with ``success: false`` (docs/product-rc4.md 6).
+        Such a refusal is HTTP 200 with ``success: false`` (docs/product.md 6).
         """
         said = str(answer.get("message") or "no reason given")
         return said if answer.get("success") is False else ""

@@ -40,7 +40,7 @@ class Settings:
         else empty.
 
         It sends a threshold or a logging level without values, which changes nothing: the member
-        first checks the key (docs/product-rc4.md 7).
+        first checks the key (docs/product.md 7).
         """
         answer = client.probe(
             endpoint, "POST", self.LEVELS if role == "ADMIN" else self.THRESHOLDS, {}

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the view of a member (docs/product-rc4.md 4 and 8).
+"""Reads the view of a member (docs/product.md 4 and 8).
 
 Most reads are forwarded to the leader. So a member is judged only by what it answers itself.
 Answers name processes, and leave this file with the names of members.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The section [backup] of a node, as Aether reads it (docs/product-rc4.md 3)."""
+"""The section [backup] of a node, as Aether reads it (docs/product.md 3)."""
 
 from __future__ import annotations
 

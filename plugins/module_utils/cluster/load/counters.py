@@ -4,7 +4,7 @@
 
 """A member's counters, and what follows from two readings of them.
 
-Aether's own rates and means cover the whole life of a process (docs/product-rc4.md 8).
+Aether's own rates and means cover the whole life of a process (docs/product.md 8).
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ FEWEST_CALLS = 5  # for a latency that is compared with another
 class Calls:
     """Finished calls of a slice, and the seconds that they took together.
 
-    ``untimed``: those of them whose duration Aether has not measured (docs/product-rc4.md 8).
+    ``untimed``: those of them whose duration Aether has not measured (docs/product.md 8).
     """
 
     count: int = 0

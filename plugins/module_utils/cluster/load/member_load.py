@@ -16,7 +16,7 @@ from ..model import Trouble
 from .counters import Calls, Counters, Usage, combined, latency_rise, usage_between
 
 # (warning, critical) of the runbook. Only the critical one for heap is from the product
-# (docs/product-rc4.md 9).
+# (docs/product.md 9).
 THRESHOLDS = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.8, 0.85)}
 BUSY = THRESHOLDS["cpu.usage"][0]
 IDLE = 0.3

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Who has a seat (docs/product-rc4.md 4)."""
+"""Who has a seat (docs/product.md 4)."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Where a node keeps the product's own backup (docs/product-rc4.md 3)."""
+"""Where a node keeps the product's own backup (docs/product.md 3)."""
 
 from __future__ import annotations
 

@@ -66,7 +66,7 @@ def port_findings(config: Any) -> Iterator[str]:
 
 
 def secret_findings(config: Any) -> Iterator[str]:
-    """Errors in the options for TLS and keys (docs/product-rc4.md 2), without secrets."""
+    """Errors in the options for TLS and keys (docs/product.md 2), without secrets."""
     secret, api_keys = config["cluster_secret"], config["api_keys"]
     if not secret:
         yield (

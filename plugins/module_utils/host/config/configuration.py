@@ -5,7 +5,7 @@
 """Makes a node's ``aether.toml`` from the collection's settings and the user's ``aether_config``.
 
 Aether does not start with a file that breaks a rule, ignores some wrong values, and shows most
-values to every API key (docs/product-rc4.md 2). So each value is checked here, before a member is
+values to every API key (docs/product.md 2). So each value is checked here, before a member is
 touched.
 """
 

@@ -4,7 +4,7 @@
 
 """What a node gets from the inventory, and why it could not run with that.
 
-See docs/product-rc4.md 2 and 3. The launcher in the node's unit chooses the id and the peers of
+See docs/product.md 2 and 3. The launcher in the node's unit chooses the id and the peers of
 each process (cluster/members/launch_rules.py).
 """
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What hosts read in an ``aether.toml`` (docs/product-rc4.md 9): its databases and repositories."""
+"""What hosts read in an ``aether.toml`` (docs/product.md 9): its databases and repositories."""
 
 from __future__ import annotations
 

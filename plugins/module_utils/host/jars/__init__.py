@@ -9,5 +9,5 @@ Begin with jar_folder.py. archive.py opens the JARs, and search.py finds the use
 Decisions:
 
 * JARs of slices are on the hosts' disks, because the cluster's own repository loses them
-  (docs/product-rc4.md 10). Two nodes never share that folder.
+  (docs/product.md 10). Two nodes never share that folder.
 """

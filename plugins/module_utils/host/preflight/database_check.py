@@ -5,7 +5,7 @@
 """Signs in to the databases of a node from its host, and says which ones the node could not use.
 
 The product does not: with a wrong password, slices are active and only their requests fail
-(docs/product-rc4.md 9). The hosts have no client of PostgreSQL, so this speaks version 3 of its
+(docs/product.md 9). The hosts have no client of PostgreSQL, so this speaks version 3 of its
 protocol. It uses no TLS, like the product.
 """
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-GOSSIP_OFFSET = 100  # the gossip port is always the cluster port + 100 (docs/product-rc4.md 2)
+GOSSIP_OFFSET = 100  # the gossip port is always the cluster port + 100 (docs/product.md 2)
 KEEPER = "keeper"  # the name of its port
 # The process that holds the free ports for a preflight. Linux keeps 15 characters of a name.
 LISTENER = "aether-listener"
@@ -22,7 +22,7 @@ class Port(NamedTuple):
 
 
 def named_ports(wants: Mapping[str, Any]) -> list[Port]:
-    """The ports of a node with their protocols (docs/product-rc4.md 2), without invalid ones."""
+    """The ports of a node with their protocols (docs/product.md 2), without invalid ones."""
     cluster = wants["cluster_port"]
     found = [
         Port("cluster", "udp", cluster),

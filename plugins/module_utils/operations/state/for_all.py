@@ -71,7 +71,7 @@ def set_for_all(
 
     if not changes:
         return result("Already as wanted: %s." % (", ".join(wanted) or "nothing is to be changed"))
-    # Logging levels need the role ADMIN (docs/product-rc4.md 7).
+    # Logging levels need the role ADMIN (docs/product.md 7).
     role = KEY_ROLES[2 if any(name.startswith("logging ") for name in changes) else 1]
     refusals = unsafe_to_write(look, session.params["allow_starting"])
     refusals += key_refusals(role, session)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Pauses and resumes scheduled tasks, for people and for a standby (docs/product-rc4.md 9).
+"""Pauses and resumes scheduled tasks, for people and for a standby (docs/product.md 9).
 
 A standby notes a task before it pauses it, and resumes only noted ones. So a pause that people have
 set outlasts it, and an interrupted run leaves no pause that looks like theirs.

@@ -5,7 +5,7 @@
 """Module aether_state: saves the state of a cluster to a directory, and restores it.
 
 A save ends when the directory is read back and verified. A restore sends what is missing, and ends
-when every slice is active and every member in sync shows the state again (docs/product-rc4.md 3).
+when every slice is active and every member in sync shows the state again (docs/product.md 3).
 """
 
 from __future__ import annotations
@@ -300,7 +300,7 @@ class Restore:
     def wait_for_backup(self) -> None:
         """With ``[backup]`` the product restores first, and takes no writes until then.
 
-        What it has restored stays, unless the user overwrites it (docs/product-rc4.md 3).
+        What it has restored stays, unless the user overwrites it (docs/product.md 3).
         Not every task can read whether the section is there, so each one waits for writes.
         """
         session = self.session

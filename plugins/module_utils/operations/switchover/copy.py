@@ -5,7 +5,7 @@
 """Makes sure that the target of a switchover has nothing but the state of its source.
 
 With ``[backup]``, a new cluster first restores what it had when it last ran
-(docs/product-rc4.md 3). A restore copies no deletions, so that state is removed before the copy.
+(docs/product.md 3). A restore copies no deletions, so that state is removed before the copy.
 """
 
 from __future__ import annotations

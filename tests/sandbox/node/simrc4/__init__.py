@@ -2,4 +2,4 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A simulated node of Aether 1.0.0-rc4, as docs/product-rc4.md describes it. See README.md."""
+"""A simulated node of Aether 1.0.0-rc4, as docs/product.md describes it. See README.md."""

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The form of requests and answers (docs/product-rc4.md 7)."""
+"""The form of requests and answers (docs/product.md 7)."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The requests about blueprints, slices and schemas (docs/product-rc4.md 9)."""
+"""The requests about blueprints, slices and schemas (docs/product.md 9)."""
 
 from __future__ import annotations
 

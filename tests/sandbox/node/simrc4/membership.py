@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""One node's view of the others: who lives, and whose id is spent (docs/product-rc4.md 3)."""
+"""One node's view of the others: who lives, and whose id is spent (docs/product.md 3)."""
 
 from __future__ import annotations
 

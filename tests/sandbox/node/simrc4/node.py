@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The life of one process, without a clock or a transport (docs/product-rc4.md 3 and 6).
+"""The life of one process, without a clock or a transport (docs/product.md 3 and 6).
 
 Who runs it calls ``step`` with the time and the beacons of the nodes that it reaches: whenever one
 of those changes, and at ``wake``. In between nothing happens.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The application's port, and the keys of both ports (docs/product-rc4.md 7 and 9)."""
+"""The application's port, and the keys of both ports (docs/product.md 7 and 9)."""
 
 from __future__ import annotations
 

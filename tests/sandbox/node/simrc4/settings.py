@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Command line, environment and file, and what the product refuses (docs/product-rc4.md 2)."""
+"""Command line, environment and file, and what the product refuses (docs/product.md 2)."""
 
 from __future__ import annotations
 
@@ -146,7 +146,7 @@ def read(
 
 @lru_cache
 def derived_key(secret: str) -> str:
-    """The ADMIN key that follows from the secret (docs/product-rc4.md 7)."""
+    """The ADMIN key that follows from the secret (docs/product.md 7)."""
     extracted = hmac.digest(b"aether-ca-seed", secret.encode(), "sha256")
     expanded = hmac.digest(extracted, b"aether-bootstrap-admin-key-v1\x01", "sha256")
     return "aeth_" + base64.urlsafe_b64encode(expanded).decode().rstrip("=")

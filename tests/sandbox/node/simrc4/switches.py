@@ -25,7 +25,7 @@ class Switches:
     min_silence: float = 2.5  # real seconds until a process misses a peer, whatever the factor
     build_version: str = "1.0.0-rc4"  # rc1 and rc2 have their paths below /api
 
-    # The open questions of docs/product-rc4.md 11, with the likelier answers.
+    # The open questions of docs/product.md 11, with the likelier answers.
     config_shows_file: bool = False
     keeps_instance_count: bool = True  # False: each apply sets the blueprint's number
     leader_owns_events: bool = False  # False: BLUEPRINT_DEPLOYED and BLUEPRINT_DELETED are lost

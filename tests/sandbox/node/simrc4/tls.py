@@ -4,7 +4,7 @@
 
 """Each node derives one CA from the cluster's secret, and its own certificate from that.
 
-See docs/product-rc4.md 7. This shares no code with the collection, so that tests compare the two.
+See docs/product.md 7. This shares no code with the collection, so that tests compare the two.
 """
 
 from __future__ import annotations

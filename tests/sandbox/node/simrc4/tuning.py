@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Thresholds, overrides of the configuration and logging levels (docs/product-rc4.md 8 and 9)."""
+"""Thresholds, overrides of the configuration and logging levels (docs/product.md 8 and 9)."""
 
 from __future__ import annotations
 

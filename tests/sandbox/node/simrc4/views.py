@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a node tells about itself and its cluster (docs/product-rc4.md 8 and 9)."""
+"""What a node tells about itself and its cluster (docs/product.md 8 and 9)."""
 
 from __future__ import annotations
 

@@ -56,7 +56,7 @@ def _unusable_answer(look: Look, view: View) -> Finding | None:
 
 
 def migrating(session: Session) -> list[Finding]:
-    """A restart of members during a migration stops its application (docs/product-rc4.md 9).
+    """A restart of members during a migration stops its application (docs/product.md 9).
 
     Without a leader no migration goes on, and a restart may bring one.
     """

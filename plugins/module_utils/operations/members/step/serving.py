@@ -53,7 +53,7 @@ def why_not_serving(
 
 
 def _lacks_quorum(readiness: Fields) -> bool:
-    """A node stays ready without a majority, but serves no route (docs/product-rc4.md 8)."""
+    """A node stays ready without a majority, but serves no route (docs/product.md 8)."""
     states = {part.text("name"): part.text("status") for part in readiness.objects("components")}
     return states.get("quorum") == "DOWN"
 
