@@ -322,7 +322,6 @@ class LocalHosts:
         host.write("/etc/needrestart/conf.d/aether.conf", "# Only its presence counts.\n")
         entries = [f"{name}:{self._listed(name).socket}" for name in members]
         step = {"node": host.name, "entries": entries, "repositories": ["local", "builtin"]}
-        variables = {"aether_tls": True, **variables}
         variables = {**self.variables, **self.host_variables[host.name], **variables}
         for file in NodeFiles(variables, member_step.MemberStep.from_data(step)).service()["files"]:
             mode = int(file.get("mode", "0644"), 8)

@@ -20,7 +20,9 @@ def files_with_secrets(host):
 
 
 def test_no_node_stays_with_an_open_management_api(empty_hosts):
-    empty_hosts.variables.update(aether_api_keys=KEYS, aether_app_access="public")
+    empty_hosts.variables["aether_api_keys"] = KEYS
+    for name in empty_hosts.names:
+        empty_hosts[name].switches["ignores_keys"] = True
     run = empty_hosts.run("pragmatica.aether.site")
     assert "[api_open]" in run.failures[0].message
     assert not empty_hosts.cluster.running
