@@ -28,8 +28,7 @@ class ActionModule(ActionBase):
         if not is_planned and (failure := failure_of_inspections(inventory)):
             return failure
         before_change = boolean(self._task.args.get("before_change", False))
-        peers = self._task.args.get("peers", ())
-        options = refusing(keeper_service)(inventory, before_change, peers)
+        options = refusing(keeper_service)(inventory, before_change)
         if options is None:
             return {"changed": False}
         use_pipelining(self)

@@ -66,7 +66,6 @@ options:
   cluster_secret:
     description:
       - The secret from which the nodes of a cluster with TLS derive their certificate authority. It replaces O(ca_path), O(client_cert) and O(client_key).
-      - A client certificate that lives for an hour is made from it, in memory.
       - Without O(api_key), a node gets the admin key that follows from the secret.
       - If not given, the environment variable E(AETHER_CLUSTER_SECRET) is used, then the variable C(aether_cluster_secret).
     type: str
@@ -79,7 +78,7 @@ options:
   minted_certificates:
     description:
       - B(Set by the collection) when it sends the module to a host, which may lack the Python
-        library cryptography. The certificates that follow from O(cluster_secret).
+        library cryptography. The certificate of the authority that follows from O(cluster_secret).
       - If not given, the environment variable E(AETHER_MINTED_CERTIFICATES) is used.
     type: str
     version_added: 0.8.0

@@ -15,11 +15,6 @@ options:
     description: Only update a keeper that is there, with the members that the cluster has now.
     type: bool
     default: false
-  peers:
-    description: The members that the keeper of a new member knows until the last step.
-    type: list
-    elements: str
-    default: []
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -112,10 +112,6 @@ options:
     description: Seconds for all nodes to answer. With O(step), it is C(aether_ready_timeout).
     type: float
     default: 60.0
-  settle:
-    description: Seconds for which a node must keep running after its first answer.
-    type: float
-    default: 2.0
 attributes:
   check_mode:
     support: none
@@ -133,31 +129,31 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import AetherError, with_code
 from ..module_utils.basics.names import is_node_id
 from ..module_utils.basics.options import options
-from ..module_utils.host.scratch import NODE, Scratch
+from ..module_utils.host.scratch import NODE, SETTLE, Scratch
 
 SPARE = 60.0  # seconds beyond the timeout, after which systemd ends the nodes by itself
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "default": [], "options": NODE},
-    **options(step=dict, service="aether", timeout=60.0, settle=2.0),
+    **options(step=dict, service="aether", timeout=60.0),
 }
 
 
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC)
     given = module.params
-    nodes, timeout, settle = given["nodes"], given["timeout"], given["settle"]
+    nodes, timeout = given["nodes"], given["timeout"]
     names = {node["name"] for node in nodes if is_node_id(node["name"])}
     if not nodes or len(names) < len(nodes):
         text = "Give step, or nodes that each have another name of letters, digits, '.', '_', '-'."
         module.fail_json(msg=with_code(text, "bad_input"))
     os.umask(0o022)  # the node's user has to enter the folders
     outcomes, deadline = [], time.monotonic() + timeout
-    seconds = timeout + settle * len(nodes) + SPARE
+    seconds = timeout + SETTLE * len(nodes) + SPARE
     try:
         with Scratch(module, given["service"] + "-scratch", seconds) as scratch:
             for node in nodes:
                 scratch.start(node)
-                outcomes.append(scratch.outcome(node, deadline, settle))
+                outcomes.append(scratch.outcome(node, deadline))
     except AetherError as error:
         module.fail_json(msg=with_code(error.message, error.kind))
     module.exit_json(changed=False, nodes=outcomes)

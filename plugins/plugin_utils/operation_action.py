@@ -143,9 +143,7 @@ class OperationAction(ActionBase):
             return there()
         if not all(self._is_here(path) for path in self.files_to_read(arguments)):
             return there()
-        outcome = here()
-        # Without the product's CLI here, nothing has happened yet.
-        return there() if kind_of_failure(outcome) == "no_cli" else outcome
+        return here()
 
     def _complete(self, given: Data, operation: Any, inventory: Inventory) -> Data:
         """The arguments with connection options from the environment, else from the inventory.

@@ -40,7 +40,7 @@ from .access import Access, Accesses
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble, at_port
-from .exchange import REQUEST_ID, Connections, Incoming, NoResponse, Outgoing
+from .exchange import Connections, Incoming, NoResponse, Outgoing
 from .not_yet import PAUSE, Patience, says_not_yet
 from .proxy import proxy_of
 from .request_log import Request, log_request
@@ -103,8 +103,6 @@ class Answer:
     """``status`` and the JSON document, None where the answer is not JSON.
 
     ``text``: the start of such an answer. ``data``: as it came.
-    ``certificate``: the first and last moment of the one that was shown, in seconds since 1970;
-    None without TLS, and where it was not verified. ``request_id``: as the node has made it.
     ``cleaner``: for the parts of the document that people get to read.
     """
 
@@ -112,8 +110,6 @@ class Answer:
     document: Any
     text: str = ""
     data: bytes = b""
-    certificate: tuple[float, float] | None = None
-    request_id: str = ""
     cleaner: Cleaner = field(default_factory=Cleaner, compare=False, repr=False)
 
     def get(self, name: str) -> Any:
@@ -288,7 +284,6 @@ class Client:
         path: str,
         body: Any,
         took_effect: Callable[[], bool],
-        tries: int = WRITE_TRIES,
     ) -> Answer:
         """Send a write. After an error, send it again only if it had no effect.
 
@@ -298,7 +293,7 @@ class Client:
         if not self.allow_writes:
             text = "The write %s %s was refused in check mode. Nothing was sent."
             raise AetherError("write_in_check_mode", text % (method, path))
-        for attempt in range(tries):
+        for attempt in range(WRITE_TRIES):
             try:
                 answer = self.probe(endpoint, method, path, body)
                 if answer.status < 400:
@@ -397,10 +392,7 @@ class Client:
         except ValueError:
             text = self.cleaner.text(data[:MAX_REFUSAL].decode("utf-8", "replace"))
         text = text[:LONGEST_SENTENCE]
-        validity = _validity(response.certificate)
-        return Answer(
-            response.status, document, text, data, validity, response.request_id, self.cleaner
-        )
+        return Answer(response.status, document, text, data, self.cleaner)
 
     def _log(self, endpoint: Endpoint, method: str, path: str, outcome: str, begun: float) -> None:
         """Log a request without its query, which may have an application's token."""
@@ -488,12 +480,8 @@ class _HttpxConnections:
                 timeout=httpx.Timeout(request.read_timeout, connect=request.connect_timeout),
                 extensions={"trace": functools.partial(_remember, self.sockets)},
             ) as response:
-                stream = response.extensions.get("network_stream")
-                tls = stream.get_extra_info("ssl_object") if stream else None
                 chunks: Any = response.stream
-                certificate = tls.getpeercert() if tls else None
-                request_id = response.headers.get(REQUEST_ID, "")
-                yield Incoming(response.status_code, chunks, certificate, request_id)
+                yield Incoming(response.status_code, chunks)
         except httpx.TransportError as error:
             raise NoResponse(
                 error,
@@ -551,13 +539,6 @@ def _body(response: Incoming, deadline: Deadline, most: int) -> bytes | None:
         if len(data) > most:
             return None
     return bytes(data)
-
-
-def _validity(shown: Mapping[str, Any] | None) -> tuple[float, float] | None:
-    if not shown:
-        return None
-    begin, end = (ssl.cert_time_to_seconds(shown[moment]) for moment in ("notBefore", "notAfter"))
-    return begin, end
 
 
 def refusal(endpoint: Endpoint, path: str, answer: Answer) -> EndpointTrouble:

@@ -31,9 +31,6 @@ CONVERSIONS = (
         "It is PKCS#12. Convert it with 'openssl pkcs12 -legacy -nodes -in FILE -out NEW'."
         f" {LEGACY}",
     ),
-)
-# Only for the playbooks' files. The collection converts those of a node itself.
-FURTHER_CONVERSIONS = (
     (
         SEQUENCE + rb"\x02\x01[\x00\x01]|" + SEQUENCE * 2 + rb"\x06",
         "It is a key in DER. Convert it with 'openssl pkey -inform DER -in FILE -out NEW'.",
@@ -53,7 +50,6 @@ FURTHER_CONVERSIONS = (
 )
 
 
-def conversion_of(content: bytes, needs_pem: bool) -> str:
+def conversion_of(content: bytes) -> str:
     """Name the file's format and the command that makes PEM of it. Empty if none is known."""
-    conversions = (*CONVERSIONS, *FURTHER_CONVERSIONS) if needs_pem else CONVERSIONS
-    return next((advice for start, advice in conversions if re.match(start, content, re.S)), "")
+    return next((advice for start, advice in CONVERSIONS if re.match(start, content, re.S)), "")

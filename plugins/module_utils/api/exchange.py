@@ -8,9 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from contextlib import AbstractContextManager
-from typing import Any, NamedTuple, Protocol
-
-REQUEST_ID = "x-request-id"
+from typing import NamedTuple, Protocol
 
 
 class Outgoing(NamedTuple):
@@ -25,15 +23,11 @@ class Outgoing(NamedTuple):
 
 
 class Incoming(NamedTuple):
-    """A response. ``chunks``: its body, still unread. ``certificate``: from ``getpeercert``.
-
-    ``request_id``: the value of the header REQUEST_ID.
-    """
+    """A response. ``chunks``: its body, still unread."""
 
     status: int
     chunks: Iterable[bytes]
-    certificate: Mapping[str, Any] | None
-    request_id: str = ""
+    certificate: None = None
 
 
 class NoResponse(Exception):

@@ -2,12 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Makes client certificates from the cluster's secret, and tells when certificate files expire.
+"""Makes the authority's certificate from the cluster's secret, and tells when certificates expire.
 
-Every node derives the same certificate authority from the secret (docs/product.md 2), and so
-does this module. A task's client certificate is valid for an hour, the longest time that it may
-run, and is not written to a disk. A host may lack the library, so it gets certificates from the
-controller.
+Every node derives the same certificate authority from the secret (docs/product.md 2), and so does
+this module. A host may lack the library, so it gets the certificate from the controller.
 """
 
 from __future__ import annotations
@@ -17,10 +15,8 @@ import datetime
 import os
 import re
 import ssl
-import tempfile
 import time
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from typing import Any
 
 from ..basics.errors import AetherError, Data
@@ -39,8 +35,7 @@ except ImportError:
 SALT, INFO, LENGTH = b"aether-ca-seed", b"aether-ca-key-v1", 32
 ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 AUTHORITY = "Aether Cluster CA"
-LIFE = datetime.timedelta(hours=1)
-KEEPERS_LIFE = datetime.timedelta(days=36500)  # it is kept beside the secret, and ends with that
+LIFE = datetime.timedelta(days=36500)  # it is kept beside the secret, and ends with that
 CLOCKS = datetime.timedelta(minutes=5)  # tolerance for nodes whose clock is behind
 # A certificate file is due for renewal so many seconds before it expires, or in the last third of
 # its validity if that is shorter.
@@ -54,87 +49,49 @@ def authority_key(secret: str) -> ec.EllipticCurvePrivateKey:
     return ec.derive_private_key(int.from_bytes(derived, "big") % (ORDER - 1) + 1, ec.SECP256R1())
 
 
-def certificates(secret: str, life: datetime.timedelta = LIFE) -> tuple[bytes, bytes]:
-    """As PEM: the authority, and a client certificate with its key."""
-    signer, key = authority_key(secret), ec.generate_private_key(ec.SECP256R1())
-    chain = _signed("pragmatica.aether", key.public_key(), signer, life, signs=False)
-    chain += key.private_bytes(
-        serialization.Encoding.PEM,
-        serialization.PrivateFormat.PKCS8,
-        serialization.NoEncryption(),
-    )
-    return _signed(AUTHORITY, signer.public_key(), signer, life, signs=True), chain
-
-
 def authority_certificate(secret: str) -> str:
     """Return the authority as PEM. Its signature varies, so a first line names its key."""
     signer = authority_key(secret)
     key_id = x509.SubjectKeyIdentifier.from_public_key(signer.public_key()).digest.hex()
-    certificate = _signed(AUTHORITY, signer.public_key(), signer, KEEPERS_LIFE, signs=True)
-    return f"# {AUTHORITY} {key_id}\n{certificate.decode()}"
+    return f"# {AUTHORITY} {key_id}\n{_self_signed(signer).decode()}"
 
 
-def for_a_host(secret: str, life: datetime.timedelta = LIFE) -> str:
+def for_a_host(secret: str) -> str:
     """Make the value of the option ``minted_certificates``."""
-    return " ".join(base64.b64encode(part).decode() for part in certificates(secret, life))
+    return base64.b64encode(_self_signed(authority_key(secret))).decode()
 
 
-def _signed(
-    name: str, key: Any, signer: ec.EllipticCurvePrivateKey, life: datetime.timedelta, signs: bool
-) -> bytes:
-    subject, issuer = (
-        x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, text)])
-        for text in (name, AUTHORITY)
-    )
+def _self_signed(signer: ec.EllipticCurvePrivateKey) -> bytes:
+    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, AUTHORITY)])
+    key = signer.public_key()
     now = datetime.datetime.now(datetime.timezone.utc)
     builder = x509.CertificateBuilder(
-        issuer, subject, key, x509.random_serial_number(), now - CLOCKS, now + life
+        name, name, key, x509.random_serial_number(), now - CLOCKS, now + LIFE
     )
     extensions = [
-        x509.BasicConstraints(signs, None),
-        x509.KeyUsage(not signs, False, False, False, False, signs, signs, False, False),
+        x509.BasicConstraints(True, None),
+        x509.KeyUsage(False, False, False, False, False, True, True, False, False),
         x509.SubjectKeyIdentifier.from_public_key(key),
-        x509.AuthorityKeyIdentifier.from_issuer_public_key(signer.public_key()),
+        x509.AuthorityKeyIdentifier.from_issuer_public_key(key),
     ]
-    if not signs:
-        extensions.append(x509.ExtendedKeyUsage([x509.oid.ExtendedKeyUsageOID.CLIENT_AUTH]))
     for number, extension in enumerate(extensions):
         builder = builder.add_extension(extension, critical=number < 2)
     return builder.sign(signer, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)
 
 
 def client_context(secret: str, minted: str | None = None) -> ssl.SSLContext:
-    """A TLS context that trusts only nodes with this secret, and has a client certificate for them.
+    """A TLS context that trusts only nodes with this secret. They ask for no certificate.
 
     ``minted``: from ``for_a_host``. Without it, raises AetherError if the library is missing.
     """
     if x509 is None and not minted:
         text = "%s needs the Python library cryptography where the task runs."
         raise AetherError("bad_input", text % named("cluster_secret"))
-    if minted:
-        authority, chain = map(base64.b64decode, minted.split())
-    else:
-        authority, chain = certificates(secret)
+    # Keepers of collection 0.15.0 have a client certificate as a second word.
+    authority = base64.b64decode((minted or for_a_host(secret)).split()[0])
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=authority.decode())
-    load_chain(context, chain)
     return context
-
-
-def load_chain(context: ssl.SSLContext, chain: bytes) -> None:
-    """Give the context certificates and their key, as PEM."""
-    with as_file(chain) as path:
-        context.load_cert_chain(path)
-
-
-@contextmanager
-def as_file(content: bytes) -> Iterator[str]:
-    """Yield a path for ssl, which only reads files. It is in memory, where the system has that."""
-    in_memory = hasattr(os, "memfd_create")
-    with open(os.memfd_create("chain"), "wb") if in_memory else tempfile.TemporaryFile() as file:
-        file.write(content)
-        file.flush()
-        yield f"/dev/fd/{file.fileno()}"
 
 
 def by_hand(times: tuple[float, float] | None) -> Data:

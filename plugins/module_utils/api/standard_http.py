@@ -17,7 +17,7 @@ from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import SplitResult, quote, urlsplit, urlunsplit
 from weakref import WeakSet
 
-from .exchange import REQUEST_ID, Incoming, NoResponse, Outgoing
+from .exchange import Incoming, NoResponse, Outgoing
 from .routing import connect_directly
 
 CHUNK = 64 * 2**10  # bytes
@@ -40,13 +40,10 @@ class StandardConnections:
         connection = self._reuse() or self._connect(place, request.connect_timeout)
         is_reusable = False
         try:
-            stream = connection.sock
-            stream.settimeout(request.read_timeout)
-            certificate = stream.getpeercert() if isinstance(stream, ssl.SSLSocket) else None
+            connection.sock.settimeout(request.read_timeout)
             _write(connection, place, request)
             with connection.getresponse() as response:
-                request_id = response.getheader(REQUEST_ID, "")
-                yield Incoming(response.status, _chunks(response), certificate, request_id)
+                yield Incoming(response.status, _chunks(response))
                 is_read = response.isclosed() or response.length == 0
                 is_reusable = is_read and not response.will_close
         except ERRORS as error:

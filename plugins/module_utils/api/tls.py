@@ -52,7 +52,7 @@ MEANINGS = (
     (r"verify failed: ([^(]*[^( ])", REFUSED),
     (
         r"certificate[ _]required|handshake[ _]failure",
-        "it needs a client certificate. Set {client_cert} and {client_key}, or {cluster_secret}",
+        "it needs a client certificate. Set {client_cert} and {client_key}",
     ),
     (
         r"alert[ _]certificate[ _]expired",
@@ -63,8 +63,7 @@ MEANINGS = (
         r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|revoked)"
         r"|unsupported[ _]certificate|decrypt[ _]error|access[ _]denied)",
         "it refuses the client certificate, which comes from another authority or has expired."
-        " Use one that it accepts: members must trust a new authority first (step 1). If only this"
-        " node has wrong files, stop its service and run site",
+        " Use one that it accepts",
     ),
     (
         r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request",
@@ -145,7 +144,7 @@ def _not_pem(paths: dict[str, str | None]) -> str:
     """Say how to convert the first file that has another format. ``paths``: by option."""
     for option, path in paths.items():
         with suppress(OSError):
-            if path and (advice := conversion_of(Path(path).read_bytes(), needs_pem=True)):
+            if path and (advice := conversion_of(Path(path).read_bytes())):
                 return f"{named(option)} must be plain PEM. {advice.rstrip('.')}"
     return ""
 

@@ -94,11 +94,6 @@ class Health:
         """For each member that answers, the seconds since its start."""
         return {v.id: float(v.uptime or 0) for v in self.answering}
 
-    @property
-    def oldest(self) -> str:
-        """The member that has run for the longest time. Empty if none answers."""
-        return max(self.uptimes, key=self.uptimes.__getitem__, default="")
-
     @cached_property
     def peer_lists(self) -> dict[str, frozenset[str]]:
         """The peer list of each member that answers. The inventory's, before it has formed."""
@@ -239,11 +234,6 @@ class Health:
                 state=view.lifecycle.get(view.id),
             )
         return members
-
-    @cached_property
-    def out_of_sync(self) -> tuple[str, ...]:
-        """Members that answer, but are not ready, have no quorum, or lack the cluster's state."""
-        return tuple(view.id for view in self.answering if not self.members[view.id].in_sync)
 
     @property
     def healthy(self) -> tuple[str, ...]:

@@ -26,7 +26,6 @@ class Layout(NamedTuple):
     ``on_duty``: ids that can take a slice. ``states``: id -> lifecycle state.
     ``hosts``: artifact -> node -> instance.
     ``targets``, ``minimums``: artifact -> instances.
-    ``instances``: all of them.
     """
 
     witness: str
@@ -35,7 +34,6 @@ class Layout(NamedTuple):
     hosts: Mapping[str, Mapping[str, Instance]]
     targets: Mapping[str, int]
     minimums: Mapping[str, int]
-    instances: Sequence[Instance] = ()
 
     def on(self, node: str) -> list[str]:
         """Slices with an instance on ``node``, whatever its state."""
@@ -108,9 +106,7 @@ class Look(Health):
         silent = {*self.ids} - {v.id for v in self.answering if v.ready}
         on_duty = (view.peers | {view.id}) - silent
         on_duty = frozenset(i for i in on_duty if view.lifecycle.get(i) == ON_DUTY)
-        return Layout(
-            view.id, on_duty, view.lifecycle, hosts, view.targets, view.minimums, view.instances
-        )
+        return Layout(view.id, on_duty, view.lifecycle, hosts, view.targets, view.minimums)
 
 
 def reasons_as_data(reasons: Sequence[Finding]) -> list[Data]:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Set
+from collections.abc import Set
 from typing import NamedTuple
 
 
@@ -29,8 +29,3 @@ class Standing(NamedTuple):
     def holds_without(self, lost: Set[str]) -> bool:
         """Whether it has a quorum when these are gone."""
         return 0 < self.needed <= len(self.seen - lost)
-
-
-def needed(peers: Collection[str]) -> int:
-    """How many connected nodes, itself included, a node with this peer list needs."""
-    return majority(len(peers))

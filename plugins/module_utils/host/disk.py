@@ -114,7 +114,6 @@ class OwnDisks:
 
     is_whole_cluster = False
     cluster = ""
-    surveys: Mapping[str, Data] = {}
 
     def __init__(self, folders: Mapping[str, Disk]):
         self.folders = dict(folders)

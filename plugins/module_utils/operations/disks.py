@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any, Protocol
 
-from ..basics.errors import Data
 from ..host.disk import Answers, Disk
 
 
@@ -26,10 +25,6 @@ class Disks(Protocol):
     @property
     def folders(self) -> Mapping[str, Disk]:
         """The disks that can be asked."""
-
-    @property
-    def surveys(self) -> Mapping[str, Data]:
-        """The JARs that the inspection has found."""
 
     def ask(
         self, nodes: Iterable[str], request: str, patience: float = ..., **arguments: Any

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
-from ..api.client import WRITE_TRIES, Answer, EndpointTrouble, ReceiverVanished, Write
+from ..api.client import Answer, EndpointTrouble, ReceiverVanished, Write
 from ..basics.causes import as_lines, explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
@@ -35,8 +35,6 @@ class WriteFailed(AetherError):
     """A write has not taken effect. ``said``: the product's own words about it."""
 
     said = ""
-    status = 0  # of HTTP
-    is_unauthorized = False
 
     @property
     def lacks_artifact(self) -> bool:
@@ -165,33 +163,26 @@ def write_through(
     why: str,
     took_effect: Callable[[], bool],
     believe: bool = True,
-    only: str = "",
-    last: str = "",
-    tries: int = WRITE_TRIES,
 ) -> Answer:
     """Send ``request``. In check mode only list it. Raises AetherError (``write_failed``).
 
     ``took_effect`` looks again, so the second try goes to a member that still answers.
     ``believe``: False if a member may accept the request without an effect.
-    ``only``: the member that must take it; by default the leader, then others. ``last``: the member
-    that is asked after all others. ``tries``: for each member.
     """
     method, path, body = request
     tried: list[str] = []
     while True:
-        through = only or sorted(able(session, tried), key=lambda member: member == last)[0]
+        through = able(session, tried)[0]
         action = {"method": method, "path": path, "node": through, "why": why}
         session.actions.append({**action, "sent": not session.check_mode})
         if session.check_mode:
             return Answer(200, {}, "not sent in check mode")
         tried.append(through)
-        is_final = bool(only) or len(tried) > 1
+        is_final = len(tried) > 1
         said = ""
-        status = 0
-        is_unauthorized = False
         try:
             endpoint = session.endpoint_of(through)
-            answer = session.client.write(endpoint, method, path, body, took_effect, tries)
+            answer = session.client.write(endpoint, method, path, body, took_effect)
             trouble = session.dialect.said_no(answer)
             is_final |= bool(trouble)
             if not trouble and believe or took_effect():
@@ -199,16 +190,12 @@ def write_through(
         except EndpointTrouble as error:
             trouble = error.trouble.text
             said = error.said
-            status = error.status
-            is_unauthorized = error.trouble.kind == "unauthorized"
             is_final |= _is_final(error)
         if is_final or not set(session.last.reliable_ids) - set(tried):
             reason = trouble or "it was accepted, and not every member shows it"
             text = f"{method} {path} on {through} did not take effect: {reason}"
             failure = WriteFailed("write_failed" if trouble else "not_stored", text, **action)
             failure.said = said
-            failure.status = status
-            failure.is_unauthorized = is_unauthorized
             raise failure
 
 

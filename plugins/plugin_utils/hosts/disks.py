@@ -29,7 +29,6 @@ from ..inventory.command_line import one_machine
 from ..inventory.variables import Variables, value_of
 from ..plain import plain
 from ..report.failure_reasons import reason
-from ..run_state import HostResults
 
 SLOWEST = 2**17  # bytes in a second, for each host
 PATIENCE = 60.0  # seconds for a request without files
@@ -79,14 +78,6 @@ class HostDisks:
                 config=value_of("aether_config_dir", variables),
                 service=value_of("aether_service_name", variables),
             )
-            for node, variables in zip(self._hosts, self._inventory.nodes)
-        }
-
-    @cached_property
-    def surveys(self) -> dict[str, Any]:
-        """By node, the JARs that this run found when it inspected the host."""
-        return {
-            node: plain(HostResults(variables).inspection.get("slice_jars", {}))
             for node, variables in zip(self._hosts, self._inventory.nodes)
         }
 

@@ -13,7 +13,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 from ...module_utils.api.connection import MINTED
-from ...module_utils.api.minting import KEEPERS_LIFE, for_a_host
+from ...module_utils.api.minting import for_a_host
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.installed.written_files import pack
 from ...module_utils.host.notes.maintenance import MARK
@@ -97,7 +97,7 @@ def keeper_files(
         AETHER_API_KEY=of("keeper_api_key"),
         AETHER_CLUSTER_SECRET=secret,
         AETHER_STATE_COPY=" ".join(hidden_copy.splitlines()),
-        **{MINTED: for_a_host(secret, KEEPERS_LIFE) if secret else ""},
+        **{MINTED: for_a_host(secret) if secret else ""},
     )
     needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
     needs_config_dir = any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed)

@@ -34,20 +34,15 @@ START_TIMEOUT = 20
 UPDATE_TIMEOUT = 10
 
 
-def keeper_service(
-    inventory: Inventory, before_change: bool, peers: Sequence[str] = ()
-) -> Data | None:
+def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
     """Return the module's options. None if the host needs no visit.
 
     ``before_change``: the keepers know those that are members now. A host without a keeper gets it
-    at the end, unless it has joined in an interrupted run. ``peers``: those of a new member whose
-    keeper starts in its step.
+    at the end, unless it has joined in an interrupted run.
     """
     variables = inventory.here
     run = RunState(inventory.hostvars, variables.host)
     members = _members(inventory, run, before_change)
-    if peers:
-        members = [member for member in members if member["id"] in peers]
     own = next((member for member in members if member["host"] == variables.host), None)
     service = value_of("aether_keeper_service_name", variables)
     if not (own and value_of("aether_keeper", variables)):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import http.server
 import json
+import ssl
 import threading
 
 from simrc4.tls import Certificate
@@ -47,5 +48,7 @@ def served(context=None):
 
 
 def node_context(secret, host, **more):
-    """Return the TLS context of a node that demands a client certificate."""
-    return Certificate(secret, "n1", host, **more).context
+    """Return the TLS context of a node, which asks for no client certificate."""
+    context = Certificate(secret, "n1", host, **more).context
+    context.verify_mode = ssl.CERT_NONE
+    return context

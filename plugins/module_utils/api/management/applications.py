@@ -65,7 +65,6 @@ class Applications(Blueprints):
         subscribers = _labels(entries, "TOPIC_SUB")
         return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
 
-
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """Section of a database -> its last migration. Raises EndpointTrouble."""
         return {

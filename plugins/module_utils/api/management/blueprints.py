@@ -143,14 +143,6 @@ class Blueprints(Events, Settings):
         instance = max(told).instance if told else (ANY_SLICE, ANY_NODE)
         return [Event(at, FAILED, identity, *instance, reason)]
 
-    def deployments(self, client: Client, endpoint: Endpoint) -> list[str]:
-        """Those in progress, as words: ``canary of org.example:shop:2.0.0 (DEPLOYING)``."""
-        return [
-            "%s of %s (%s)" % (d["strategy"] or "deployment", d["blueprint"] or d["id"], d["state"])
-            for d in self.all_deployments(client, endpoint)
-            if d["in_progress"]
-        ]
-
     def all_deployments(self, client: Client, endpoint: Endpoint) -> Entries:
         return [
             {

@@ -13,7 +13,6 @@ from contextlib import suppress
 from ...basics.times import seconds_of, utc
 from ...cluster.applications.failures import (
     APPLIED,
-    AUTOSCALED,
     DELETED,
     FAILED,
     KINDS,
@@ -60,19 +59,17 @@ class Events:
 
         ``since``: the time of an event; only later ones are read.
         """
-        found, _is_shortened = self._recent_events(client, endpoint, since)
-        return [self._event(e, e.inner("details")) for e in found if _matters(e)]
+        found = self._recent_events(client, endpoint, since)
+        return [self._event(e, e.inner("details")) for e in found if e.text("type") in KINDS]
 
-    def _recent_events(
-        self, client: Client, endpoint: Endpoint, since: str = ""
-    ) -> tuple[list[Fields], bool]:
-        """Return the events, and whether older ones are left out because of their size."""
+    def _recent_events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
+        """Leave out older events if all of them are too large."""
         try:
-            return self._events(client, endpoint, since), False
+            return self._events(client, endpoint, since)
         except EndpointTrouble as error:
             if since or error.trouble.kind != "not_aether":
                 raise
-            return self._events(client, endpoint, utc(time.time() - RECENT)), True
+            return self._events(client, endpoint, utc(time.time() - RECENT))
 
     def all_slice_events(self, client: Client, endpoints: Sequence[Endpoint]) -> list[Event]:
         """Ask the first of these members that answers. All have the same log."""
@@ -83,7 +80,7 @@ class Events:
 
     def operator_warnings(self, client: Client, endpoint: Endpoint) -> list[OperatorWarning]:
         """Read the warnings of all members, the oldest first. Raises EndpointTrouble."""
-        events, _is_shortened = self._recent_events(client, endpoint)
+        events = self._recent_events(client, endpoint)
         return [_warning(event) for event in events if event.text("type") == "OPERATOR_WARNING"]
 
     def _event(self, event: Fields, details: Fields) -> Event:
@@ -94,17 +91,9 @@ class Events:
         if kind in (APPLIED, DELETED):
             name = "artifactCoords" if kind == APPLIED else "artifactId"
             return Event(at, kind, blueprint=details.artifact(name))
-        if kind in AUTOSCALED:
-            return Event(at, kind, artifact=details.artifact("artifact"))
         reason = short_reason(event.cleaner.text(details.exact("reason"))) if kind == FAILED else ""
         instance = details.artifact("artifact"), details.node("nodeId")
         return Event(at, kind, "", *instance, reason)
-
-
-def _matters(event: Fields) -> bool:
-    """The leader also calls it scaling when it starts a missing instance. That has a trigger."""
-    kind = event.text("type")
-    return kind in KINDS or kind in AUTOSCALED and not event.inner("details").text("trigger")
 
 
 def _warning(event: Fields) -> OperatorWarning:

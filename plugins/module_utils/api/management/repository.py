@@ -27,12 +27,6 @@ class Repository:
         """
         return re.findall(r"[a-z]+", read(client, endpoint, self.CONFIG).text("slice.repositories"))
 
-    def upload_obstacle(self, artifact: str, overwrites: bool) -> str:
-        """Say why the cluster's own repository would refuse a JAR. Empty if it takes it."""
-        if artifact.endswith("-SNAPSHOT"):
-            return "takes no SNAPSHOT"
-        return "has other content under this version, and cannot overwrite it" if overwrites else ""
-
     def stored(self, client: Client, endpoint: Endpoint, artifact: str) -> Data | None:
         """An artifact in the cluster's repository. None if it is not there."""
         path = "/repository/info/" + folder_of(artifact)

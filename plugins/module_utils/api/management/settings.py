@@ -28,7 +28,6 @@ class Settings:
     THRESHOLDS = "/api/v1/thresholds"
     LEVELS = "/api/v1/logging/levels"
     CONFIG = "/api/v1/config"
-    NODE_CONFIG = "/api/v1/config/nodes"  # overrides for one node
     UNSET_NOTE = "aether-unset."  # begins the notes of operations/state/unset_overrides.py
 
     def change_nothing(self) -> Write:
@@ -67,16 +66,11 @@ class Settings:
         values = {key: found.exact(key) for key in found.names()}
         return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
 
-    def set_override(self, key: str, value: str, node: str = "") -> Write:
-        """``node``: the only node for which it counts; empty for all."""
-        return (
-            "POST",
-            self.CONFIG,
-            {"key": key, "value": value, **({"nodeId": node} if node else {})},
-        )
+    def set_override(self, key: str, value: str) -> Write:
+        return "POST", self.CONFIG, {"key": key, "value": value}
 
-    def forget_override(self, key: str, node: str = "") -> Write:
-        return "DELETE", below(below(self.NODE_CONFIG, node) if node else self.CONFIG, key), None
+    def forget_override(self, key: str) -> Write:
+        return "DELETE", below(self.CONFIG, key), None
 
     def alert_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
         """Metric -> (warning, critical)."""

@@ -18,7 +18,6 @@ from typing import NamedTuple
 APPLIED, DELETED = "BLUEPRINT_DEPLOYED", "BLUEPRINT_DELETED"
 BEGUN, STARTED, FAILED = "DEPLOYMENT_STARTED", "DEPLOYMENT_COMPLETED", "DEPLOYMENT_FAILED"
 KINDS = (APPLIED, DELETED, BEGUN, STARTED, FAILED)
-AUTOSCALED = ("SCALE_UP", "SCALE_DOWN")
 
 FRAMES = re.compile(r"\s+(at \S+\([^)]*\)|\.\.\. \d+ more)")  # of a Java stack trace
 WRAPPING = re.compile(r"^(Unexpected slice loading error: |Composite:\s*)+")
@@ -43,7 +42,7 @@ RACES = (
 
 
 class Event(NamedTuple):
-    """What happened to a blueprint (APPLIED, DELETED), a slice (AUTOSCALED) or an instance.
+    """What happened to a blueprint (APPLIED, DELETED) or an instance.
 
     ``at``: the time, such as 2026-12-20T18:57:27.724Z, by the clock of the member that tells it.
     ``reason``: why the instance did not start, without the stack trace. A failure has a

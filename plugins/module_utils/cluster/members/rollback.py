@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ...basics.errors import AetherError
-from ..quorum import needed
+from ..quorum import majority
 from .ids import fresh_number, id_of
 from .launch_rules import FOUNDERS, SIZES
 from .live_change import growth_steps
@@ -85,10 +85,11 @@ def _hosts_to_start(members: Mapping[str, Former], usable: Collection[str]) -> l
     peers = max((former.peers for former in members.values()), key=len)
     host_of = {former.node: host for host, former in members.items() if host in usable}
     hosts = [host_of[node] for node in peers if node in host_of]
-    if len(hosts) < needed(peers):
+    needed = majority(len(peers))
+    if len(hosts) < needed:
         missing = ", ".join(node for node in peers if node not in host_of)
         message = (
-            f"The previous cluster needs {needed(peers)} of its {len(peers)} members, and {missing}"
+            f"The previous cluster needs {needed} of its {len(peers)} members, and {missing}"
             " cannot start."
         )
         raise AetherError("no_way_back", message)

@@ -141,7 +141,7 @@ def _of_keys(wanted: Facts) -> Iterator[Finding]:
 
 
 def _of_gossip(start: Facts, wanted: Facts) -> Iterator[Finding]:
-    gossip = (start.get("ports") or {}).get("gossip") or {}
+    gossip = start.get("gossip") or {}
     if gossip.get("held_by") == "other":
         port = wanted.get("cluster_port", 8090) + GOSSIP_OFFSET
         yield Finding(

@@ -31,7 +31,7 @@ from ..system.sockets import listening
 from ..system.systemd import read_environment, read_options
 from ..system.unit import Unit, UnitFiles, main_process, properties
 from .key_files import with_key_files
-from .running import SECRET_OPTIONS, without_secrets
+from .running import SECRET_OPTIONS
 
 HEAD = 128 * 1024  # bytes
 TAIL = 200  # lines
@@ -97,17 +97,17 @@ def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:
     return properties(module)
 
 
-def journal(module: Any, invocation: str) -> tuple[list[str], bool]:
-    """(lines of this start, whether lines in the middle are left out)."""
+def journal(module: Any, invocation: str) -> list[str]:
+    """The lines of this start. Of a long journal, those in the middle are left out."""
     if not invocation:
-        return [], False
+        return []
     command = "journalctl --no-pager --quiet --output cat _SYSTEMD_INVOCATION_ID=%s " % invocation
     run = {"use_unsafe_shell": True, "errors": "replace"}
     head = module.run_command(command + "| head -c %d" % HEAD, **run)[1]
     if len(head.encode()) < HEAD:
-        return head.splitlines(), False
+        return head.splitlines()
     tail = module.run_command(command + "--lines %d" % TAIL, **run)[1]
-    return head.splitlines()[:-1] + tail.splitlines(), True
+    return head.splitlines()[:-1] + tail.splitlines()
 
 
 def command_of(unit: Unit) -> list[str]:
@@ -183,26 +183,17 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
     is_listening = use_of("tcp", _management_port(module, unit), unit)["state"] == "service"
     jar, digest = jar_of(module, unit, command)
     config = config_in(command)
-    text, environment = read_text(config), main_process(unit).environment
-    lines, truncated = journal(module, unit["InvocationID"])
+    lines = journal(module, unit["InvocationID"])
     return {
         "running": running,
         "exit_code": exit_code(unit),
-        "invocation": unit["InvocationID"],
         "listening": running and is_listening,
-        "ports": {
-            "cluster": _held(use_of("udp", port, unit)),
-            "gossip": _held(use_of("udp", port + GOSSIP_OFFSET, unit)),
-        },
+        "gossip": _held(use_of("udp", port + GOSSIP_OFFSET, unit)),
         "lines": scrubbed(lines, secrets_of_node(unit)),
-        "truncated": truncated,
         "load": os.getloadavg()[0],
         "cores": cores(),
-        "command": without_secrets(command),
         "jar": jar,
         "sha256": digest,
-        "release": os.path.basename(os.path.dirname(jar)),
         "config": config,
-        "placeholders": placeholders(text),
-        "keys": bool(KEY_TABLE.search(text) or environment.get("AETHER_API_KEYS")),
+        "placeholders": placeholders(read_text(config)),
     }

@@ -73,19 +73,14 @@ def stock_of(
     )
 
 
-def provide(
-    session: Session, look: Look, restarting: Collection[str] = (), new: str = ""
-) -> list[Finding]:
+def provide(session: Session, look: Look, restarting: Collection[str] = ()) -> list[Finding]:
     """Copy JARs to the hosts that lack them. Returns why ``restarting`` may not restart.
 
-    Another host that is sick keeps no member from being changed. For a ``new`` member, the other
-    hosts are only sources, so what the plan has found there is enough.
+    Another host that is sick keeps no member from being changed.
     """
     jars = _on_disks(session, look, restarting)
     if jars is None:
         return []
-    if new:
-        jars.surveyed = {**jars.disks.surveys, new: {}}
     try:
         nowhere = jars.complete(jars.needed())
         return _rule(session, look).missing(_running(jars, look).intersection(nowhere))

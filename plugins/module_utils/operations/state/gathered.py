@@ -148,7 +148,7 @@ class Gathered:
         not_taken = {
             artifact
             for artifact, (_sha1, size) in before.artifacts.items()
-            if size >= LARGEST_UPLOAD or self.session.dialect.upload_obstacle(artifact, False)
+            if size >= LARGEST_UPLOAD or artifact.endswith("-SNAPSHOT")
         }
         if Jars(self.session, self.look).places[:1] != ["local"]:
             return not_taken

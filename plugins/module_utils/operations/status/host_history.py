@@ -12,10 +12,11 @@ from dataclasses import replace
 
 from ...basics.errors import Data
 from ...basics.findings import Finding, about
-from ...basics.release import ALPHA, Release, refusal
+from ...basics.release import Release, refusal
 from ...cluster.look import Look
 from ...cluster.members.host import Host
 from ...cluster.quorum import majority
+from ...host.jars.node_jar import is_april
 from ..members.plan.identities import misleading_codes, wrong_identities
 from ..members.plan.old_nodes import OF_OLD_NODES, old_nodes, way_to_move
 from .attention import flagged, of_nodes
@@ -47,7 +48,7 @@ def of_april_builds(hosts: Sequence[Host]) -> list[Finding]:
     return [
         about(node, "release", refusal("is installed with", Release(**jar)), node=node)
         for node, jar in jars.items()
-        if jar.get("generation") == ALPHA
+        if is_april(jar)
     ]
 
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import base64
 import datetime
 import ssl
 import time
@@ -19,6 +20,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
 from support.clusters.fakes import run
 from simrc4.testing import Cluster
 from simrc4.tls import Certificate
@@ -61,6 +64,18 @@ def trouble(url, **options):
     return caught.value.trouble
 
 
+def client_pem(secret):
+    """A client certificate for an hour with its key, from the authority of this secret."""
+    authority = x509.load_pem_x509_certificate(base64.b64decode(minting.for_a_host(secret)))
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.datetime.now(datetime.timezone.utc)
+    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "client")])
+    hour = datetime.timedelta(hours=1)
+    builder = x509.CertificateBuilder(authority.subject, name, key.public_key(), 1, now - hour, now + hour)
+    pem = serialization.Encoding.PEM
+    own = builder.sign(minting.authority_key(secret), hashes.SHA256()).public_bytes(pem)
+    return own + key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+
+
 def test_the_secret_is_all_that_is_needed(node):
     assert ask("https://127.0.0.1:%d" % node, cluster_secret=SECRET) == 200
 
@@ -74,28 +89,33 @@ def test_the_key_of_the_authority_is_that_of_the_product():
     expanded = hmac.new(extracted, b"aether-ca-key-v1\x01", hashlib.sha256).digest()
     scalar = int.from_bytes(expanded, "big") % (minting.ORDER - 1) + 1
     assert minting.authority_key(SECRET).private_numbers().private_value == scalar
-    assert x509.load_pem_x509_certificate(minting.certificates(SECRET)[0]).subject.rfc4514_string() == "CN=Aether Cluster CA"
+    assert x509.load_pem_x509_certificate(base64.b64decode(minting.for_a_host(SECRET))).subject.rfc4514_string() == "CN=Aether Cluster CA"
 
 
-def test_the_certificates_say_what_they_are_for():
-    authority, client = (x509.load_pem_x509_certificate(pem).extensions for pem in minting.certificates(SECRET))
-    usages = [found.get_extension_for_class(x509.KeyUsage) for found in (authority, client)]
-    assert [(u.critical, u.value.key_cert_sign, u.value.crl_sign, u.value.digital_signature) for u in usages] == [
-        (True, True, True, False), (True, False, False, True),
-    ]
-    assert list(client.get_extension_for_class(x509.ExtendedKeyUsage).value) == [x509.oid.ExtendedKeyUsageOID.CLIENT_AUTH]
+def test_the_authority_says_what_it_is_for():
+    authority = x509.load_pem_x509_certificate(base64.b64decode(minting.for_a_host(SECRET)))
+    usage = authority.extensions.get_extension_for_class(x509.KeyUsage)
+    assert usage.critical and usage.value.key_cert_sign and not usage.value.digital_signature
 
 
-def test_files_do_as_well(node, tmp_path):
-    (tmp_path / "ca.pem").write_bytes(Certificate(SECRET, "n1", "127.0.0.1").root)
-    (tmp_path / "cert.pem").write_bytes(minting.certificates(SECRET)[1])
+def test_files_serve_a_proxy_that_demands_a_client_certificate(library, tmp_path):
+    certificate = Certificate(SECRET, "n1", "127.0.0.1")
+    certificate.context.verify_mode = ssl.CERT_REQUIRED
+    certificate.context.load_verify_locations(cadata=certificate.root.decode())
+    server = served(certificate.context)
+    url = "https://127.0.0.1:%d" % server.server_address[1]
+    (tmp_path / "ca.pem").write_bytes(certificate.root)
+    (tmp_path / "cert.pem").write_bytes(client_pem(SECRET))
     files = dict(ca_path=str(tmp_path / "ca.pem"), client_cert=str(tmp_path / "cert.pem"))
-    assert ask("https://127.0.0.1:%d" % node, **files) == 200
+    assert ask(url, **files) == 200
+    (tmp_path / "cert.pem").write_bytes(client_pem(ANOTHER))
+    assert "it refuses the client certificate" in trouble(url, **files).text
     del files["client_cert"]
-    found = trouble("https://127.0.0.1:%d" % node, **files)
+    found = trouble(url, **files)
     assert found.kind == "tls" and "needs a client certificate" in found.text
     with pytest.raises(AetherError, match="not both"):
-        ask("https://127.0.0.1:%d" % node, cluster_secret=SECRET, **files)
+        ask(url, cluster_secret=SECRET, **files)
+    server.shutdown()
 
 
 def test_another_secret_is_another_authority(node):
@@ -103,9 +123,6 @@ def test_another_secret_is_another_authority(node):
     assert found.kind == "tls" and "comes from an unknown authority" in found.text
     found = trouble("https://127.0.0.1:%d" % node)
     assert found.kind == "tls" and "comes from an unknown authority" in found.text
-    # Where only the client does not look, the node does.
-    found = trouble("https://127.0.0.1:%d" % node, cluster_secret=ANOTHER, validate_certs=False)
-    assert found.kind == "tls" and "it refuses the client certificate" in found.text
 
 
 def test_a_name_that_is_not_in_the_certificate(library):
@@ -123,10 +140,6 @@ def test_a_certificate_that_has_expired(library):
     server.shutdown()
 
 
-def test_a_client_certificate_that_has_expired(node):
-    expired = minting.for_a_host(SECRET, datetime.timedelta(seconds=-10))
-    found = trouble("https://127.0.0.1:%d" % node, cluster_secret=SECRET, minted_certificates=expired, validate_certs=False)
-    assert found.kind == "tls" and "it refuses the client certificate" in found.text
 
 
 def test_the_wrong_scheme_either_way(node, plain):
@@ -139,10 +152,12 @@ def test_the_wrong_scheme_either_way(node, plain):
 
 
 def test_without_the_library_it_takes_certificates_from_the_controller(node, monkeypatch):
-    minted = minting.for_a_host(SECRET)
+    minted, second = minting.for_a_host(SECRET), base64.b64encode(client_pem(SECRET)).decode()
     monkeypatch.setattr(minting, "x509", None)
     url = "https://127.0.0.1:%d" % node
     assert ask(url, cluster_secret=SECRET, minted_certificates=minted) == 200
+    of_0_15 = f"{minted} {second}"
+    assert ask(url, cluster_secret=SECRET, minted_certificates=of_0_15) == 200
     with pytest.raises(AetherError, match="needs the Python library cryptography"):
         ask(url, cluster_secret=SECRET)
 
@@ -201,18 +216,13 @@ def test_a_certificate_that_has_ended_is_said_to_have():
         assert "its certificate has expired or is not valid yet" in trouble(cluster.url("n1"), cluster_secret=SECRET).text
 
 
-def test_the_end_of_a_certificate_in_a_file(node, tmp_path):
+def test_the_end_of_a_certificate_in_a_file(tmp_path):
     now = time.time()
     near, far = minting.by_hand((now - 70 * 86400, now + 29 * 86400)), minting.by_hand((now - 70 * 86400, now + 31 * 86400))
     assert (near["renewal"], far["renewal"]) == ("DUE", "BY_HAND") and abs(near["seconds_left"] - 29 * 86400) < 5
     assert minting.by_hand((now - 1, now + 86400))["renewal"] == "BY_HAND" and minting.by_hand((now - 86400, now + 3600))["renewal"] == "DUE"
     assert minting.by_hand(None)["seconds_left"] is None
-    # As it is shown, and as it is in a file.
-    client = Client([Endpoint("https://127.0.0.1:%d" % node, "n1")], cluster_secret=SECRET)
-    shown = minting.by_hand(client.read(client.endpoints[0], "/health").certificate)
-    client.close()
-    assert 6.9 * 86400 < shown["seconds_left"] <= 7 * 86400 and shown["renewal"] == "BY_HAND"
-    (tmp_path / "own.pem").write_bytes(b"".join(minting.certificates(SECRET)))
+    (tmp_path / "own.pem").write_bytes(base64.b64decode(minting.for_a_host(SECRET)) + client_pem(SECRET))
     assert 3500 < minting.by_hand(minting.times_of(str(tmp_path / "own.pem")))["seconds_left"] <= 3600
     assert minting.times_of(str(tmp_path / "none.pem")) is None
 

@@ -118,10 +118,6 @@ def test_agreement_needs_a_healthy_member():
     assert not look_at(n3={"leader": "n3"}).agreed
 
 
-def test_a_member_without_the_state_is_out_of_sync():
-    assert look_at(n3=stateless("n3", THREE)).out_of_sync == ("n3",)
-
-
 def test_clusters_are_separate_if_neither_a_list_nor_a_connection_joins_them():
     pair = [member(node, ("n2", "n3")) for node in ("n2", "n3")]
     assert separate_clusters(cluster(member("n1", ["n1"]), *pair)) == ["n1", "n2, n3"]

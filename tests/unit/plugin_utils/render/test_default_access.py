@@ -17,7 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members 
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Start, Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import (
+    Start,
+    Step,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
 )

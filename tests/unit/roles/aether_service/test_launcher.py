@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import ssl
 from dataclasses import replace
 
 import pytest
@@ -303,7 +302,6 @@ def test_the_reports_of_members_and_of_a_node_outside_the_cluster(launcher, tmp_
 @pytest.mark.parametrize(("secret", "heard"), [(SECRET, ["n1"]), ("another secret", [])])
 def test_it_follows_a_plain_port_that_has_turned_into_https(launcher, tmp_path, secret, heard):
     context = node_context(secret, "127.0.0.1")
-    context.verify_mode = ssl.CERT_NONE
     server = served(context)
     (tmp_path / "ca.pem").write_text(minting.authority_certificate(SECRET))
     url = f"http://127.0.0.1:{server.server_address[1]}"

@@ -10,9 +10,10 @@ from collections.abc import Sequence
 
 from ....basics.errors import Data
 from ....basics.findings import Finding, about
-from ....basics.release import ALPHA, Release, refusal
+from ....basics.release import Release, refusal
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Step
+from ....host.jars.node_jar import is_april
 
 LATER = (
     "Aether %s is later than the versions that this collection knows, and is operated like"
@@ -25,18 +26,14 @@ def april_builds(hosts: Sequence[Host]) -> list[Finding]:
     refusals = []
     for host in hosts:
         state = host.state
-        if (state.active or state.peers) and _is_april(state.current_jar):
+        if (state.active or state.peers) and is_april(state.current_jar):
             sentence = refusal("runs" if state.active else "has", Release(**state.current_jar))
-        elif _is_april(host.settings.wanted_jar):
+        elif is_april(host.settings.wanted_jar):
             sentence = refusal("would get", Release(**host.settings.wanted_jar))
         else:
             continue
         refusals.append(about(host.id, "release", sentence, node=host.id))
     return refusals
-
-
-def _is_april(jar: Data) -> bool:
-    return bool(jar) and Release(**jar).generation == ALPHA
 
 
 def later_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[str]:

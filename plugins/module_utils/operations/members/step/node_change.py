@@ -186,7 +186,7 @@ class NodeChange:
             return
         if not wanted.get("keys"):
             # Also a rollback: the previous files must start, and status names an open API.
-            verify_start(self.session, self.name, {**start, "keys": False}, wanted)
+            verify_start(self.session, self.name, start, wanted)
         elif not verify_start(self.session, self.name, start, wanted, self.timeout):
             text = "%s does not answer, so it is unknown whether it demands an API key."
             raise AetherError("not_present", text % self.name, node=self.name)

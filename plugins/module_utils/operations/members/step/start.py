@@ -47,7 +47,7 @@ def verify_start(
     missing or empty one is not checked.
     """
     endpoint, dialect = session.endpoint_of(name), session.dialect
-    has_keys = wanted.get("keys") or start.get("keys")
+    has_keys = wanted.get("keys")
     is_open: bool | None = False
 
     def poll() -> Polled:

@@ -17,7 +17,7 @@ from support.clusters.fakes import parameters
 
 SHA = "0123456789ab" + "c" * 52
 GOOD = {"running": True, "lines": ["Failed to connect to n2-1, will retry"], "sha256": SHA}
-TAKEN = {"ports": {"gossip": {"held_by": "other", "holder": "socat (812)"}}}
+TAKEN = {"gossip": {"held_by": "other", "holder": "socat (812)"}}
 TOML = 'a = 1\n[tls]\ncluster_secret = "${env:AETHER_CLUSTER_SECRET}"\n# b = "${C}"\n'
 
 
@@ -36,7 +36,7 @@ def test_a_taken_gossip_port_names_the_port_and_who_has_it():
     (finding,) = findings(TAKEN)
     assert "UDP 22110" in finding.sentence and "socat (812)" in finding.sentence
     for held_by in ("nobody", "unknown", "service"):
-        assert findings({"ports": {"gossip": {"held_by": held_by}}}) == []
+        assert findings({"gossip": {"held_by": held_by}}) == []
 
 
 def test_another_release_is_told_by_its_checksum():
@@ -98,10 +98,9 @@ def test_a_node_that_demands_a_key_passes(cluster):
 @pytest.mark.parametrize("cluster", [False], indirect=True)
 def test_an_open_api_is_noticed_before_there_is_a_leader(cluster):
     assert verify(cluster, {})
-    for start, wanted in (({}, {"keys": True}), ({"keys": True}, {})):
-        with pytest.raises(AetherError, match="Set aether_app_access to api_key") as caught:
-            verify(cluster, start, **wanted)
-        assert (caught.value.kind, caught.value.data["codes"]) == ("bad_start", ["api_open"])
+    with pytest.raises(AetherError, match="Set aether_app_access to api_key") as caught:
+        verify(cluster, {}, keys=True)
+    assert (caught.value.kind, caught.value.data["codes"]) == ("bad_start", ["api_open"])
 
 
 def test_a_node_that_does_not_answer_is_judged_by_its_host(cluster):

@@ -160,16 +160,6 @@ def test_a_new_host_gets_what_the_cluster_runs(cluster, tmp_path):
     assert error.kind == "jar_disk" and "n2" in error.message
 
 
-def test_a_new_member_gets_its_jars_although_the_surveys_are_outdated(cluster, tmp_path):
-    put(cluster, jar(tmp_path))
-    cluster.task(blueprint, **WANTED)
-    cluster.hosts.surveys = {node: disk.survey() for node, disk in cluster.hosts.folders.items()}
-    remove(cluster, "n1")
-    remove(cluster, "n4")
-    assert cluster.in_session(lambda session: provide(session, session.last, new="n4")) == []
-    assert cluster.hosts_with(NAME) == ["n2", "n3", "n4"], "n1 is checked before its own restart"
-
-
 def test_lost_parts_in_the_clusters_repository_are_no_obstacle(uploading, tmp_path, monkeypatch):
     def lost(*_asked):
         raise EndpointTrouble("error", "Corrupted artifact")
