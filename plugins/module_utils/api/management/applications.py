@@ -54,14 +54,14 @@ class Applications(Blueprints):
         """Read the member's table, and its slices' routes and topics. Raises EndpointTrouble."""
         topology = read(client, endpoint, self.TOPOLOGY)
         entries = topology.objects("nodes", MOST_ROUTES)
-        of_slices = _routes_of_slices(entries, topology.objects("edges", MOST_EDGES))
+        declared = _routes_of_slices(entries, topology.objects("edges", MOST_EDGES))
         table = self.route_table(client, endpoint)
         hosts = {}
         for entry in read(client, endpoint, self.SLICES).objects("slices"):
             active = [one for one in entry.objects("instances") if one.text("state") == ACTIVE]
             names = frozenset(member_name(client, one.node("nodeId")) for one in active)
             hosts[entry.artifact("artifact")] = names
-        of_slices = routes_of_slices(of_slices, hosts, table)
+        of_slices = routes_of_slices(declared, hosts, table)
         subscribers = _labels(entries, "TOPIC_SUB")
         return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
 
