@@ -20,6 +20,9 @@ removed_features:
     ``aether_sync_attempts`` and ``aether_sync_interval_ms``, and the group ``aether_retired``.
   - The variable ``aether_drain``. Instead of ``never``, set ``aether_graceful`` to false.
   - The values ``v1`` and ``runbook`` of ``aether_api`` and ``aether_monitoring_api``.
+  - >-
+    ``cluster_secret`` no longer makes a client certificate, because no node asks for one. For a
+    proxy that does, use ``client_cert`` and ``client_key``.
 bugfixes:
   - >-
     A management port and a cluster port that are less than 9 apart are refused. In a cluster of

@@ -46,7 +46,7 @@ def noted(**entries):
 
 def test_former_members_start_in_the_order_of_their_list_and_new_hosts_do_not():
     hosts = noted(n4=(), n3=ENTRIES, n2=ENTRIES, n1=ENTRIES)
-    steps = plan_rollback(hosts, set(hosts))
+    steps = plan_rollback(hosts, set(hosts), ())
     assert [(s.host, s.start.earlier) for s in steps] == [
         ("host-n1", ()),
         ("host-n2", ("n1",)),
@@ -66,7 +66,7 @@ def test_former_members_start_in_the_order_of_their_list_and_new_hosts_do_not():
 )
 def test_there_is_no_way_back_without_a_former_majority(hosts, reason):
     with pytest.raises(AetherError, match=reason):
-        plan_rollback(hosts, hosts)
+        plan_rollback(hosts, hosts, ())
 
 
 class Failed(Exception):
