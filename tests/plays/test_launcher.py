@@ -127,20 +127,6 @@ def test_a_restart_that_is_killed_leaves_no_member_down(lab):
     assert lab.locked() == []
 
 
-def test_a_run_that_has_lost_the_lock_stops_before_its_next_change(lab):
-    def break_lock(process):
-        for host in THREE:
-            lab.shell(host, BREAK_LOCK)
-
-    before = lab.node_ids()
-    result = lab.play_until("rolling_restart", "Step 1 of", break_lock)
-    for host in THREE:
-        lab.shell(host, f"rm {LOCK}")
-    assert result.code != 0
-    assert "This run has lost the lock of the cluster" in result.text, result.tail()
-    assert len(before - lab.node_ids()) == 1
-
-
 def test_the_keepers_restore_the_state_after_a_power_cut(cluster):
     level = {"logger": "org.example", "level": "DEBUG"}
     cluster.request("n1", "/api/v1/logging/levels", level)
@@ -156,3 +142,17 @@ def test_the_keepers_restore_the_state_after_a_power_cut(cluster):
     cluster.wait(cluster.serves, "a new cluster with the shop", 300)
     assert cluster.node_ids().isdisjoint(before)
     cluster.wait(lambda: "DEBUG" in str(cluster.request("n3", "/api/v1/logging/levels")), "DEBUG")
+
+
+def test_a_run_that_has_lost_the_lock_stops_before_its_next_change(lab):
+    def break_lock(process):
+        for host in THREE:
+            lab.shell(host, BREAK_LOCK)
+
+    before = lab.node_ids()
+    result = lab.play_until("rolling_restart", "Step 1 of", break_lock)
+    for host in THREE:
+        lab.shell(host, f"rm {LOCK}")
+    assert result.code != 0
+    assert "This run has lost the lock of the cluster" in result.text, result.tail()
+    assert len(before - lab.node_ids()) == 1
