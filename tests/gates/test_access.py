@@ -28,15 +28,24 @@ def test_no_node_stays_with_an_open_management_api(empty_hosts):
     assert not empty_hosts.cluster.running
 
 
-def test_a_removed_host_loses_its_secrets_and_gets_them_back(five_hosts):
-    hosts = five_hosts
+def remove_two(hosts):
     hosts.variables.update(aether_api_keys=KEYS, aether_yes=True)
     hosts.form()
     removal = hosts.run("pragmatica.aether.remove_node", "-e", "aether_remove=n4,n5")
     assert (removal.code, removal.started) == (0, [])
+
+
+def test_a_removed_host_loses_its_secrets(five_hosts):
+    hosts = five_hosts
+    remove_two(hosts)
     assert files_with_secrets(hosts["n4"]) == files_with_secrets(hosts["n5"]) == []
     assert not hosts["n4"].is_enabled
 
+
+@pytest.mark.slow
+def test_a_removed_host_gets_its_secrets_back(five_hosts):
+    hosts = five_hosts
+    remove_two(hosts)
     growth = hosts.run("pragmatica.aether.add_node")
     assert (growth.code, sorted(growth.started)) == (0, ["n4", "n5"])
     assert KEY in hosts["n4"].read("/etc/aether/api-keys")

@@ -68,8 +68,8 @@ def test_an_april_jar_is_refused(empty_hosts, playbook, version):
 @pytest.mark.parametrize(
     "playbook",
     [
-        SITE,
-        pytest.param(ROLES, marks=pytest.mark.processes, id="roles"),
+        pytest.param(ROLES, id="roles"),
+        pytest.param(SITE, marks=pytest.mark.processes),
         pytest.param("pragmatica.aether.keeper", marks=pytest.mark.processes),
         pytest.param("pragmatica.aether.upgrade", marks=pytest.mark.slow),
         pytest.param("pragmatica.aether.full_restart", marks=pytest.mark.slow),

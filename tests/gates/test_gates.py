@@ -75,6 +75,7 @@ def test_no_own_task_follows_the_loss_of_a_healthy_member(hosts):
     assert not run.of_task("Own task")
 
 
+@pytest.mark.processes
 def test_no_step_follows_a_handler_that_has_cost_a_member(hosts):
     """In this order, the role must also know that n3 is the first host, and not the last."""
     hosts.host_variables["n2"].update(OTHER_HEAP)

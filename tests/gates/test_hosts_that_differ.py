@@ -53,7 +53,7 @@ def test_a_member_that_fails_on_its_new_port_returns_on_the_previous_one(hosts):
     hosts["n2"].start = start_unready_on_the_new_port
     run = hosts.run("pragmatica.aether.rolling_restart", "-e", "aether_ready_timeout=30")
     assert run.code != 0
-    assert "n2 has its previous configuration and JAR again" in run.failures[0].message
+    assert "n2 is a member again, with its previous files" in run.failures[0].message
     assert management_ports(hosts) == before
 
 

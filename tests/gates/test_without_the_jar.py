@@ -36,7 +36,7 @@ def test_a_restart_does_not_need_it(hosts):
     assert words_of(run).count(WARNING) == 1
 
 
-@pytest.mark.processes
+@pytest.mark.slow
 def test_a_removal_does_not_need_it(five_hosts):
     five_hosts.form()
     lose_jar(five_hosts)

@@ -59,7 +59,7 @@ class DirectConnections:
     def send(self, request: Outgoing) -> Iterator[Incoming]:
         response = read_directly(request.method, request.url, request.headers)
         if response is not None:
-            yield Incoming(response.status, [response.content()], None)
+            yield Incoming(response.status, [response.content()])
         else:
             with self.connect().send(request) as incoming:
                 yield incoming
