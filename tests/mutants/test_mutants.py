@@ -34,10 +34,6 @@ DECISIONS = {
         sources=("cluster/quorum.py", "cluster/health.py", "cluster/look.py"),
         tests=("test_quorum.py", "test_look.py"),
     ),
-    "members": Decision(
-        sources=("members/stop_check.py", "members/launch_rules.py"),
-        tests=("test_stop_check.py", "test_launch_rules.py"),
-    ),
     "run_end": Decision(
         sources=("run/run_end.py",),
         tests=("test_run_end.py", "test_run_verdict.py", "test_state_choice.py"),

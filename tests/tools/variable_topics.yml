@@ -137,7 +137,6 @@
     - aether_balancer_checks
     - aether_before_member
     - aether_after_member
-    - aether_drain_timeout
 
 - title: Patches and reboots
   introduction: >-

@@ -76,6 +76,8 @@ def test_nothing_reads_what_a_role_registers_that_it_does_not_include(name):
     own = makes(texts).union(*(MADE.get(role, set()) for role in known))
     if any(SETTINGS in text for text in texts):  # roles import that file by its path
         own |= makes([(ROOT / "roles" / SETTINGS).read_text(encoding="utf-8")])
+    if name == "aether_verify":  # only in tasks whose condition says that there is a plan
+        own.add("aether__plan")
     others = set().union(*MADE.values()) - own
     read = set(re.findall(r"\baether__\w+", "\n".join(re.sub(r"#.*", "", text) for text in texts)))
     assert read & others == set()

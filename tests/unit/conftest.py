@@ -77,7 +77,7 @@ def quick_deployments(quick_retries, monkeypatch):
 
 
 @pytest.fixture
-def quick_deployments_on_rc4(quick_checks, monkeypatch):
+def quick_outcomes(quick_checks, monkeypatch):
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
     monkeypatch.setattr(migrate, "FAILED_FOR", 0.2)
 

@@ -64,9 +64,6 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
     stuck = (health.get("failure") or {}).get("restart") or []
     routes = status.get("routes") or {}
     lost_routes = [] if is_dry_run else routes.get("problems") or []
-    # The steps that are still to come may close them.
-    is_unfinished = run.is_planned and (is_dry_run or run.steps_left)
-    open_routes = [] if is_unfinished else routes.get("open") or []
     is_settled = is_dry_run or bool(status.get("settled"))
     asks_keepers = value_of("aether_keeper", variables) and not is_dry_run
     table = closing_table(run, variables, is_paused=bool(run.steps_left))
@@ -89,15 +86,11 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         stuck=stuck if run.is_planned else [],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         awaits_routes=run.is_planned and bool(lost_routes),
-        msg=incomplete or _exposure(open_routes) or _loss(run, lost, lost_routes),
+        msg=incomplete or _loss(run, lost, lost_routes),
         has_enough_instances=has_minimum and not gone,
         unsettled=[*gone, *status.get("unsettled", ()), *step_warnings(run)],
         closing_lines=[*table, *last_notes(run, variables), *lost.lines, *warning],
     )
-
-
-def _exposure(open_routes: Sequence[str]) -> str:
-    return with_code(" ".join(open_routes), "open_route") if open_routes else ""
 
 
 def _incomplete(run: RunState) -> str:

@@ -187,13 +187,6 @@ argument_specs:
           A file of tasks on the controller. They run on each host after its member has changed
           successfully, and before it returns to the load balancer. They can use the same variables
           as the tasks of O(aether_before_member).
-      aether_drain_timeout:
-        type: float
-        description: >-
-          Seconds for each of the two waits of a drain. If it is not set, a drain waits up to 400
-          seconds for a stale entry that blocks the only free member. It then waits 30 seconds, plus
-          5 for each slice, until the slices have moved. A value replaces both limits, so a low one
-          lets more members stop without a drain.
       aether_ready_timeout:
         type: float
         default: 120

@@ -9,9 +9,9 @@ A read returns None if the release has another path or another form. That is no 
 
 from __future__ import annotations
 
-from ...saving.tasks import Task
 from ..client import Client, Endpoint, EndpointTrouble, Write
 from ..reading import FLAG, TEXT, Fields, below, fields
+from .scheduled_task import Task
 
 TASKS = "/api/v1/scheduled-tasks"
 CONSUMERS = "/api/v1/streams/declarative-consumers"

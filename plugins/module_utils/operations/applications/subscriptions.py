@@ -16,9 +16,9 @@ from collections.abc import Collection
 from contextlib import suppress
 from weakref import WeakKeyDictionary
 
+from ...api.management.scheduled_task import Task
 from ...cluster.report import short
 from ...host.jars.slice_jar import UnfitJar, read_slice
-from ...saving.tasks import Task
 from ..session import Session
 from ..via_leader import ask_members
 

@@ -7,10 +7,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     read_user_blueprint,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (  # noqa: E501
     read_rule,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import typed

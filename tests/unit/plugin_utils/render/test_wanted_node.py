@@ -63,7 +63,7 @@ OTHER = {
 }
 EXCEPTIONS = {
     "says how a step is done": """after_member balancer_checks balancer_delay before_member
-        drain_timeout graceful purge ready_timeout""",
+        graceful purge ready_timeout""",
     "says how Java or a JAR gets to the host; which one runs is compared": """download_dir jar_url
         java_install java_package java_version keep_releases package_timeout""",
     "is compared with the packet filter, which needs no restart": "firewall management_from",

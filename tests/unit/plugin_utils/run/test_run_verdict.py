@@ -167,20 +167,6 @@ def test_monitoring_is_advised_after_a_change_of_members(plan, variables, is_adv
     assert (run_end.WATCH in end.closing_lines) is is_advised
 
 
-@pytest.mark.parametrize(
-    ("plan", "variables", "left", "fails"),
-    [
-        (PLAN, {}, None, True),
-        (PLAN, DRY_RUN, None, False),
-        (PLAN, {}, LEFT, False),
-        (None, DRY_RUN, None, True),
-    ],
-)
-def test_an_open_route_fails_the_run_unless_steps_are_left(plan, variables, left, fails):
-    end = end_of(plan, variables, status={"routes": {"open": ["GET /admin is open."]}}, left=left)
-    assert end.msg == ("GET /admin is open. [open_route]" if fails else "")
-
-
 def test_a_dry_run_predicts_that_a_member_stays_down():
     plan = {**PLAN, "stays_down": ["n3"]}
     dry_end = end_of(plan, DRY_RUN)

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.answers import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.answers import (  # noqa: E501
     Answered,
     Measured,
     failing_member,

@@ -12,10 +12,10 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
     blueprints,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprint_text import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprint_text import (  # noqa: E501
     renamed_in,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.succession import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.succession import (  # noqa: E501
     with_id,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import blueprint_files, state

@@ -5,11 +5,11 @@
 """The values of aether_slice_instances, and the counts that follow from them."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     Slice,
     from_toml,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (  # noqa: E501
     counts_for,
     lowering_warnings,
     read_rule,

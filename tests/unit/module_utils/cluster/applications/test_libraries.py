@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import as_node_writes
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.failures import (  # noqa: E501
     BEGUN,
     Event,
 )

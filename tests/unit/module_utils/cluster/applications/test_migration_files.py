@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.migration_files import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.migration_files import (  # noqa: E501
     by_database,
     misnamed,
 )

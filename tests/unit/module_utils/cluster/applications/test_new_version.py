@@ -14,7 +14,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applicat
     Manifest,
     Route,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.new_version import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.new_version import (  # noqa: E501
     NewVersion,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of

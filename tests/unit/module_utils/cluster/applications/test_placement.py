@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.placement import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.placement import (  # noqa: E501
     only_host_of,
     only_on,
     unsettled,

@@ -10,13 +10,13 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
     predictions,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     Slice,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (  # noqa: E501
     scaled_counts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.libraries import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.libraries import (  # noqa: E501
     Library,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.needs import (

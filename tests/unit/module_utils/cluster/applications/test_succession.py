@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     Document,
     from_toml,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.succession import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.succession import (  # noqa: E501
     running_version,
     with_id,
 )

@@ -18,10 +18,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     artifact,
     blueprint,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import (  # noqa: E501
     Jars,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.slice_jars import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.slice_jars import (  # noqa: E501
     provide,
 )
 from support.clusters.rc4_members import OPEN, Members, codes

@@ -9,14 +9,14 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.text_files import toml
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     from_toml,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_holds import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_holds import (  # noqa: E501
     with_holds,
     without_holds,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (  # noqa: E501
     CountRule,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want

@@ -5,7 +5,7 @@
 """The sentence that says what becomes of a slice or a blueprint."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.slice_plan import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.slice_plan import (  # noqa: E501
     Change,
     SlicePlan,
 )

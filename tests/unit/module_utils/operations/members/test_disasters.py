@@ -60,7 +60,7 @@ def without_disks(cluster, **options):
 
 
 @pytest.mark.lengthy
-@pytest.mark.usefixtures("quick_deployments_on_rc4")
+@pytest.mark.usefixtures("quick_outcomes")
 def test_a_jar_that_only_the_disks_have_is_no_late_change(tmp_path):
     path = str(tmp_path / "state")
     with Members(tmp_path).start_all() as cluster:
@@ -74,7 +74,7 @@ def test_a_jar_that_only_the_disks_have_is_no_late_change(tmp_path):
 
 
 @pytest.mark.lengthy
-@pytest.mark.usefixtures("quick_deployments_on_rc4")
+@pytest.mark.usefixtures("quick_outcomes")
 def test_a_restore_on_a_host_uploads_no_snapshot(tmp_path):
     path = str(tmp_path / "state")
     with Members(tmp_path).start_all() as cluster:
@@ -85,7 +85,7 @@ def test_a_restore_on_a_host_uploads_no_snapshot(tmp_path):
 
 
 @pytest.mark.lengthy
-@pytest.mark.usefixtures("quick_deployments_on_rc4")
+@pytest.mark.usefixtures("quick_outcomes")
 def test_a_count_that_is_capped_while_a_member_is_away_is_saved_as_wanted(tmp_path):
     def saved_count(name):
         cluster.task(state, state="saved", path=str(tmp_path / name))
