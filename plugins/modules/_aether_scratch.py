@@ -129,8 +129,9 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import AetherError, with_code
 from ..module_utils.basics.names import is_node_id
 from ..module_utils.basics.options import options
-from ..module_utils.host.scratch import NODE, SETTLE, Scratch
+from ..module_utils.host.scratch import NODE, Scratch
 
+SETTLE = 2.0  # seconds for which a node must keep running after its first answer
 SPARE = 60.0  # seconds beyond the timeout, after which systemd ends the nodes by itself
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "default": [], "options": NODE},
@@ -153,7 +154,7 @@ def main() -> None:
         with Scratch(module, given["service"] + "-scratch", seconds) as scratch:
             for node in nodes:
                 scratch.start(node)
-                outcomes.append(scratch.outcome(node, deadline))
+                outcomes.append(scratch.outcome(node, deadline, SETTLE))
     except AetherError as error:
         module.fail_json(msg=with_code(error.message, error.kind))
     module.exit_json(changed=False, nodes=outcomes)

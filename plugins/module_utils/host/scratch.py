@@ -46,7 +46,6 @@ from .system.unit import property_of
 Node = Mapping[str, Any]
 T = TypeVar("T")
 
-SETTLE = 2.0  # seconds for which a node must keep running after its first answer
 NODE = {
     **required(name="str"),
     "command": {"type": "list", "elements": "str", "required": True},
@@ -140,8 +139,8 @@ class Scratch:
             wait_for(lambda: not self._runs(node), patience)
         self.module.run_command(["systemctl", "stop", unit])
 
-    def outcome(self, node: Node, deadline: float) -> Data:
-        """How the node is SETTLE seconds after its first answer, or when it has ended.
+    def outcome(self, node: Node, deadline: float, settle: float) -> Data:
+        """How the node is ``settle`` seconds after its first answer, or when it has ended.
 
         ``deadline``: by time.monotonic. A node that has not answered until then, has not.
         """
@@ -154,7 +153,7 @@ class Scratch:
             return answered or not runs
 
         wait_for(is_decided, deadline - time.monotonic())
-        time.sleep(SETTLE if answered else 0)
+        time.sleep(settle if answered else 0)
         status = self.inside(lambda: probe(node)) if answered and node["probe_path"] else None
         running = self._runs(node)
         output = (self.folder / node["name"] / "output").read_bytes().decode("utf-8", "replace")
