@@ -83,6 +83,7 @@ class Lab:
         self.hosts = list(hosts)
         self.folder = folder
         self.variables: dict[str, object] = {"aether_jar": str(sandbox.jar()), **VARIABLES}
+        self.variables["aether_bundle_dir"] = str(folder / "bundles")
         self.settings = {**SETTINGS, "XDG_STATE_HOME": str(folder / "state")}
         self.program = [str(Path(sys.executable).with_name("ansible-playbook"))]
         self.write_inventory = as_json  # or another function with its arguments

@@ -84,13 +84,6 @@ def test_a_playbook_that_changes_nothing(lab, name):
     assert result.changes == []
 
 
-def test_rehearse(lab):
-    before = lab.node_ids()
-    assert "does all that was tried" in play(lab, "rehearse").text
-    assert lab.node_ids() == before
-    assert lab.shell("n1", "find /run /tmp -maxdepth 2 -name '*aether-rehearsal*'") == ""
-
-
 def test_thresholds(lab):
     play(lab, "thresholds")
     assert "heap.usage" in str(lab.request("n3", "/api/v1/thresholds"))

@@ -76,7 +76,6 @@ def cluster(tmp_path_factory):
             lab.variables.update(
                 aether_api_key=key,
                 aether_api_keys=[{"key": key, "name": "operators", "role": "ADMIN"}],
-                aether_bundle_dir=str(folder / "bundles"),
                 aether_cluster_secret=odd("cluster"),
                 aether_config={"app": {"mail": {"pass": "Sesame-mail", "password": odd("mail")}}},
                 aether_download_dir=str(folder / "downloads"),
