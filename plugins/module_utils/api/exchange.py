@@ -27,7 +27,6 @@ class Incoming(NamedTuple):
 
     status: int
     chunks: Iterable[bytes]
-    certificate: None = None
 
 
 class NoResponse(Exception):
