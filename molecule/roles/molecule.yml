@@ -27,5 +27,7 @@ provisioner:
       aether_nodes:
         aether_jar: files/aether-node.jar
         aether_cluster_secret: a secret of the sandbox
+verifier:
+  directory: ../default/tests  # the roles give the same hosts as site, and restart no member
 scenario:
   test_sequence: [destroy, create, prepare, converge, idempotence, side_effect, verify, destroy]

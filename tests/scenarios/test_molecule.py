@@ -20,7 +20,6 @@ from lab import UNVERIFIED, ThriftyWatcher
 from simrc4.settings import derived_key
 
 ROOT = Path(__file__).resolve().parents[2]
-SCENARIOS = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
 TIME_FACTOR = 0.1
 KEY = derived_key("a secret of the sandbox")
 
@@ -90,7 +89,8 @@ def test_the_whole_runbook(scenario, pool, tmp_path):
     check_runbook(pool, tmp_path, "test", "--destroy=never", verifications=4)
 
 
-@pytest.mark.parametrize("scenario", sorted(SCENARIOS - {"runbook"}))
+# The runbook begins with the playbook of default, and roles ends with its checks.
+@pytest.mark.parametrize("scenario", ["roles", pytest.param("default", marks=pytest.mark.slow)])
 def test_scenario(scenario, pool, tmp_path):
     assert " passed" in "".join(molecule(scenario, tmp_path, "test"))
     assert not pool.exists

@@ -6,14 +6,20 @@
 
 from __future__ import annotations
 
+import pytest
 
-def test_the_node_and_the_keeper_run_and_are_enabled(host):
-    for name in ("aether", "aether-keeper"):
-        assert host.service(name).is_running and host.service(name).is_enabled
+
+@pytest.mark.parametrize("name", ["aether", "aether-keeper"])
+def test_the_service_runs_and_is_enabled(host, name):
+    assert host.service(name).is_running and host.service(name).is_enabled
 
 
 def test_systemd_starts_the_node_again(host):
     assert host.check_output("systemctl show aether --property Restart --value") == "always"
+
+
+def test_the_packet_filter_is_loaded(host):
+    assert "pragmatica_aether" in host.check_output("nft list tables")
 
 
 def test_no_lock_is_left(host):
