@@ -268,3 +268,15 @@ def test_a_damaged_copy_that_becomes_the_owner_costs_the_partition():
     world.advance(60)
     assert not owners_view(world)["servedByOwner"]
     assert world.partitions(ORDERS)[0]["lost"]
+
+
+def test_two_leaders_of_one_term_do_not_last():
+    """As processes, two nodes may elect themselves before they hear of each other."""
+    world = World()
+    world.form(5)
+    for host in ("n3", "n5"):
+        node = world.running[host]
+        node.state = node.state._replace(leader="n3-1")
+    world.switch("n3")
+    world.advance(5)
+    assert {node.leader for node in world.running.values()} == {"n1-1"}

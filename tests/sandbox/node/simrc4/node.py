@@ -222,6 +222,7 @@ class Node:
         self.leader = self.state.leader if is_led else ""
         if self.has_majority and not is_led:
             self._elect(voting)
+        self._outvote_rival()
         self.is_due(self.state.formed_at + self.switches.warm_up)
         self._become_ready()
         self._watch_majority()
@@ -242,6 +243,14 @@ class Node:
             self.leader = self.id
             if self.can_write():
                 self.event("LEADER_ELECTED", "Node %s leads" % self.id, leaderId=self.id)
+
+    def _outvote_rival(self) -> None:
+        """Of two that were elected in one term, the first begins a new one, and all follow it."""
+        term = self.state.term
+        heard = self.membership.heard
+        rivals = [peer for peer, b in heard.items() if b.leader == peer and b.version[0] == term]
+        if self.leader == self.id and rivals and self.id < min(rivals):
+            self.state = self.state._replace(term=term + 1)
 
     def _become_ready(self) -> None:
         if self.runtime == "JOINING" and self.leader and not self.switches.never_ready:
