@@ -95,6 +95,7 @@ def test_a_port_of_another_process_is_refused(hosts):
     assert f"n2: aether_app_http_port changes to {port}/tcp, but that port is in use" in refusal
 
 
+@pytest.mark.slow
 def test_the_application_gets_the_management_port_in_two_runs(hosts):
     variables = hosts.host_variables["n2"]
     previous = variables["aether_management_port"]

@@ -45,7 +45,7 @@ def test_a_removal_does_not_need_it(five_hosts):
     assert " would be removed" in run.output
 
 
-@pytest.mark.processes
+@pytest.mark.slow
 def test_new_nodes_get_the_build_of_the_members(five_hosts):
     five_hosts.form(["n1", "n2", "n3"])
     content = lose_jar(five_hosts)

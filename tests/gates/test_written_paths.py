@@ -9,6 +9,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from support.plays.gate_checks import deploy
 
 PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
 INSIDE = "{{ playbook_dir }}/written"
@@ -27,6 +28,7 @@ INSIDE = "{{ playbook_dir }}/written"
     ],
 )
 def test_a_path_inside_the_collection_is_refused(hosts, playbook, variable):
+    deploy(hosts, cart=3)  # else there would be no state to save
     hosts.variables[variable] = INSIDE
     run = hosts.run(f"pragmatica.aether.{playbook}")
     assert run.code != 0
