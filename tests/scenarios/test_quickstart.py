@@ -42,6 +42,7 @@ def taken_down():
     assert "quickstart" not in run("ip netns list")
 
 
+@pytest.mark.slow  # the runbook in Molecule has the same playbooks
 def test_from_nothing_to_five_under_traffic_and_again():
     first = run("ANSIBLE_STDOUT_CALLBACK=pragmatica.aether.progress bin/quickstart")
     assert "5 of 5 healthy" in first and "There is a downtime" not in first, first
