@@ -86,6 +86,7 @@ bugfixes:
     aether_monitoring - without keepers, an exporter that restarts reports a lost member that its
     configuration lacks.
   - aether_node - without a plan, no member stops if another one has lost its seat since the task began.
+  - aether_node - a run that has lost the lock no longer drains the next member before it stops.
   - aether_node - a dry run refuses a restart if the JAR of a slice is missing, as the real run does.
   - >-
     aether_roll - a serial play is refused if a member would stop while a later host still waits for

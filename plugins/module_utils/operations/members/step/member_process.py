@@ -87,14 +87,17 @@ class MemberProcess:
         if not self.session.wait(poll, GATE_TIMEOUT).met:
             raise self.refused(found(no_majority=self.session.last.why_not("majority")))
 
-    def pass_gate(self) -> None:
+    def pass_gate(self, lock: Data | None = None) -> None:
         """Pause the launcher, and wait until the member may stop. The drain must follow at once.
 
         The pause ends by itself, so a playbook that is killed here leaves no member disarmed.
+        A drain ends the process, so the run must still have its ``lock`` before that.
         """
         self.change_service({"launcher": "paused", "report": False})
         try:
             self.wait_until_it_may_stop()
+            if lock:
+                self.change_service({"launcher": "paused", "report": False, "lock": lock})
         except AetherError:
             self.change_service({"launcher": "armed", "report": False})
             raise
@@ -140,7 +143,7 @@ class MemberProcess:
         if not (self.answers or self._is_heard(Seats(self.session.last))):
             return self.change_service(service)
         self.wait_until_drainable()
-        self.pass_gate()
+        self.pass_gate(service.get("lock"))
         with finished_first():
             self.drain()
             return self.change_service(service)

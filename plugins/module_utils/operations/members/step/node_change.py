@@ -132,7 +132,7 @@ class NodeChange:
     def stop_and_shrink(self) -> None:
         """Take away the seat of this member, and that of the one that has stopped before it."""
         session, size = self.session, self.step.seats
-        self.process.pass_gate()
+        self.process.pass_gate(self.params["service"].get("lock"))
         with finished_first():  # between the stop and the scale, the cluster has no reserve
             if is_retired_by_scale(Seats(session.last), self.name, size):
                 resize(session, size)
