@@ -126,7 +126,7 @@ argument_specs:
           C(aether_api_key), and without that the key that the playbooks send.
       aether_monitoring_cluster_secret:
         type: str
-        description: With TLS, the secret from which the exporter derives its client certificates; by default that of the nodes.
+        description: With TLS, the secret from which the exporter derives the authority that it trusts; by default that of the nodes.
       aether_monitoring_ca_path:
         type: str
         description: >-
