@@ -40,6 +40,15 @@ class Row:
     chance: random.Random
     figures: dict = field(default_factory=dict)
     is_readable: bool = True
+    faults: list[str] = field(default_factory=list)
+
+    @contextlib.contextmanager
+    def going_on(self) -> Iterator[None]:
+        """A fault in here fails the row, but does not end it."""
+        try:
+            yield
+        except RowFailed as error:
+            self.faults.append(str(error))
 
     @contextlib.contextmanager
     def timed(self, figure: str = "seconds") -> Iterator[None]:
@@ -65,13 +74,15 @@ class Row:
     def step(self, playbook: str, *arguments: str) -> None:
         """Run and time a playbook. With --thrice, a dry run precedes it, and it is repeated."""
         if self.options.thrice:
-            self._dry_run(playbook, *arguments)
+            with self.going_on():
+                self._dry_run(playbook, *arguments)
         earlier = self.figures.get("seconds", 0)
         with self.timed():
             self.play(playbook, *arguments)
         self.figures["seconds"] = round(earlier + self.figures["seconds"], 1)
         if self.options.thrice and playbook not in ALWAYS_CHANGING:
-            self._run_again(playbook, *arguments)
+            with self.going_on():
+                self._run_again(playbook, *arguments)
 
     def _dry_run(self, playbook: str, *arguments: str) -> None:
         before = nodes.fingerprint(self.bed)
@@ -81,10 +92,11 @@ class Row:
             raise RowFailed(f"The dry run of {playbook} has changed the cluster")
 
     def _run_again(self, playbook: str, *arguments: str) -> None:
-        earlier_output = len(self.log.read_text())
+        details = self.log.with_suffix(".ansible.log")
+        earlier_output = len(details.read_text())
         with self.timed("again_seconds"):
             self.play(playbook, *arguments)
-        counts = re.findall(r"changed=(\d+)", self.log.read_text()[earlier_output:])
+        counts = re.findall(r"changed=(\d+) +unreachable", details.read_text()[earlier_output:])
         if set(counts) != {"0"}:
             raise RowFailed(f"The second run of {playbook} has changed something")
 
@@ -117,7 +129,7 @@ def measure(
     failures = row.log.with_suffix(".client.log")
     began = time.time()
     size = len(bed.state.members)
-    faults = []
+    faults = row.faults
     row.note(name)
     print(f"{time.strftime('%T')} {name}: {row.log}", flush=True)
     with Traffic(bed, row.ledger, failures) as traffic:
