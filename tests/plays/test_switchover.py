@@ -78,7 +78,7 @@ def test_the_traffic_and_a_paused_task_move_without_a_failed_request(lab):
 
 def test_the_old_side_is_uninstalled_and_the_new_one_keeps_its_files(lab):
     lab.play("uninstall", *BLUE)
-    assert lab.shell("n1", "nft list tables") == "table inet pragmatica_aether_green"
+    assert lab.shell("n1", "nft list tables") == "table inet pragmatica_aether-green"
     assert reached_from(lab.pool, OUTSIDE, "n1", OFFSETS["green"]) == CLOSED
     assert lab.shell("n2", "find /var/lib/aether-green/repository -name 'cart*.jar'")
     assert ready(lab) == {"blue": 0, "green": 3}
