@@ -54,7 +54,9 @@ removed_features:
     ``only_instance``, ``open_route``, ``scheduled_task``, ``small_heap`` and ``values`` of ``allow``.
   - aether_capacity_info - the result ``history``.
   - aether_deploy - the options ``stand_in`` and ``allow_closed_routes``.
-  - aether_drain - the options ``intent_path`` and ``intents``, and the result ``intent``.
+  - >-
+    aether_drain - the options ``intent_path`` and ``intents``, and the result ``intent``. With
+    ``state=settled``, it does nothing, and returns neither ``cluster`` nor ``quorum``.
   - >-
     aether_info - the options ``moved`` and ``allow_open_routes``, and the results ``routes.open``
     and ``routes.extra_instances``.

@@ -222,7 +222,7 @@ NOTIFIED = Case(
     tasks(NOTIFY, handlers=[{"name": "restart", **RESTART}], hosts="n2,n3"),
     started=("n2", "n3"),
 )
-# Where members take turns, their order is open. Those cases: tests/faults/test_module_keywords.py.
+# Where members take turns, their order is open.
 MODULE_CASES = {
     "async": [IN_BACKGROUND],
     "async_val": [IN_BACKGROUND],

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plans that a serial play cannot roll. tests/faults/test_own_roles.py runs such plays."""
+"""Plans that a serial play cannot roll."""
 
 from __future__ import annotations
 
