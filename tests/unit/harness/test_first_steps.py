@@ -28,7 +28,7 @@ REQUIREMENTS = ("requirements.txt", "tests/requirements.txt")
 
 @pytest.fixture
 def clone(tmp_path):
-    """A clone with a finished environment, which has a file named "old"."""
+    """A clone with a finished but outdated environment, which has a file named "old"."""
     for name in ("bin/_env", "bin/docs", *REQUIREMENTS):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         shutil.copy(ROOT / name, tmp_path / name)
@@ -37,7 +37,7 @@ def clone(tmp_path):
     python.chmod(0o755)
     venv = tmp_path / ".dev/venv"
     subprocess.run([python, "-m", "venv", venv], check=True)
-    (venv / ".requirements").write_text("".join((ROOT / name).read_text() for name in REQUIREMENTS))
+    (venv / ".requirements").write_text("of an earlier version\n")
     (venv / "old").touch()
     return tmp_path
 
@@ -51,7 +51,7 @@ def last_words(clone):
 
 def test_without_the_package_index_it_says_how_to_continue(clone):
     message = last_words(clone)
-    assert message.startswith("docs: the Python package ansible")
+    assert message.startswith("docs: the Python packages of tests/requirements.txt")
     assert message.endswith("'PIP_INDEX_URL=URL bin/docs -x'.")
     assert (clone / ".dev/venv/old").exists()
 
@@ -73,7 +73,7 @@ def test_a_second_command_waits_for_the_environment_of_the_first(clone):
         second = subprocess.Popen([clone / "bin/docs"], env=settings, stderr=subprocess.PIPE)
         assert b"waiting for another command" in second.stderr.readline()
         unfinished.rename(stamp)
-    assert b"the Python package ansible" in second.communicate()[1]
+    assert b"could not be installed" in second.communicate()[1]
     assert (clone / ".dev/venv/old").exists()
 
 

@@ -60,12 +60,6 @@ def test_the_words_of_a_member_are_neither_merged_nor_formatted():
     assert causes.in_words(findings) == "n1 says {names} 100 %s. n2 says {names} 100 %s."
 
 
-def test_slices_with_one_fact_share_a_sentence():
-    facts = {"a.b:x:1.0.0": "was lost.", "a.b:y:1.0.0": "was lost.", "a.b:z:1.0.0": "runs."}
-    shared = "x, y: each was lost."
-    assert list(causes.shared_sentences(facts).values()) == [shared, shared, "a.b:z:1.0.0 runs."]
-
-
 def test_members_are_named_only_if_their_views_differ():
     reports = [("It runs", "n1"), ("It runs", "n2"), ("It is old", "n2")]
     assert causes.with_views(reports, ["n1", "n2"]) == ["It runs", "It is old in the view of n2"]

@@ -189,9 +189,9 @@ def test_of_a_long_journal_the_beginning_and_the_end_are_read(tmp_path, monkeypa
     )
     (tmp_path / "journalctl").chmod(0o755)
     monkeypatch.setenv("PATH", "%s:%s" % (tmp_path, os.environ["PATH"]))
-    read, truncated = service.journal(Commands(), "0123")
-    assert truncated and read[0] == lines[0] and read[-1] == lines[-1] and set(read) <= set(lines)
+    read = service.journal(Commands(), "0123")
+    assert read[0] == lines[0] and read[-1] == lines[-1] and set(read) <= set(lines)
     assert service.HEAD // 2 < sum(map(len, read)) < 2 * service.HEAD
     (tmp_path / "journal").write_text("one\ntwo\n", encoding="utf-8")
-    assert service.journal(Commands(), "0123") == (["one", "two"], False)
-    assert service.journal(Commands(), "") == ([], False)
+    assert service.journal(Commands(), "0123") == ["one", "two"]
+    assert service.journal(Commands(), "") == []
