@@ -41,6 +41,7 @@ ROWS: dict[str, Action] = {
     **{name: partial(changes.run_change, name=name) for name in changes.CHANGES},
     "deploy": partial(deployment.deploy, applications=KINDS),
     "deploy-echo": partial(deployment.deploy, applications=["test-echo"]),
+    "deploy-entity": partial(deployment.deploy, applications=["test-entity"]),
     "status": partial(any_playbook, playbook="status"),
     "verify": partial(any_playbook, playbook="verify"),
     "roles": partial(any_playbook, playbook=plays.ROLES_PLAYBOOK),
