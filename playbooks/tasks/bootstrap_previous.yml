@@ -13,4 +13,4 @@
     endpoints: "{{ aether__back.connection.endpoints | default(omit) }}"
     timeout: 25
   run_once: true
-  ignore_errors: true  # the check before the restore decides
+  failed_when: false  # the check before the restore decides

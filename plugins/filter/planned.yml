@@ -24,7 +24,9 @@ DOCUMENTATION:
       type: bool
       version_added: 0.5.0
     together:
-      description: V(true) gives only the founders of a new cluster, or the first two nodes of a growth, which start at the same time. V(false) gives only the other hosts.
+      description: >-
+        V(true) gives only the founders of a new cluster, or the first two nodes of a growth, which start at the same time.
+        V(false) gives only the other hosts.
       type: bool
       version_added: 0.9.0
 EXAMPLES: |

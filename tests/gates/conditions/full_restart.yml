@@ -179,7 +179,7 @@ playbooks/tasks/announce_maintenance.yml:
 
 playbooks/tasks/bootstrap_previous.yml:
   Check that the former cluster has its majority:
-    ignores_errors: always
+    succeeds: always
 
 playbooks/tasks/restore_after_restart.yml:
   Check that the members are healthy and in sync:
