@@ -60,8 +60,9 @@ def removal(_hosts):
 
 
 def busy_members(hosts):
+    """Far above 1, because the nodes count real time, while the playbook's clock leaps."""
     for name in hosts.names:
-        hosts.cluster.switch(name, cpu=0.8)
+        hosts.cluster.switch(name, cpu=5000.0)
     hosts.host_variables["n2"].update(OTHER_HEAP)
     return {}
 

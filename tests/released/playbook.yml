@@ -55,6 +55,7 @@
     src: shop.toml
     check_path: /notes/count
     min_healthy_time: 0.1
+    healthy_deadline: 6000  # the clock of these hosts leaps, while a request takes real time
 
 - name: Apply a blueprint from a file
   pragmatica.aether.aether_blueprint:
@@ -150,6 +151,7 @@
     allow: [no_section]
     check_path: /notes/count
     min_healthy_time: 0.1
+    healthy_deadline: 6000  # the clock of these hosts leaps, while a request takes real time
 
 - name: Measure the load
   pragmatica.aether.aether_capacity_info:

@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -56,10 +57,13 @@ class DirectConnections:
     connect: Callable[[], Connections]
 
     @contextmanager
-    def send(self, request: Outgoing) -> Iterator[Incoming]:
+    def send(self, request: Outgoing) -> Iterator[Incoming | SimpleNamespace]:
         response = read_directly(request.method, request.url, request.headers)
         if response is not None:
-            yield Incoming(response.status, [response.content()])
+            # The keepers of earlier versions also read the last two.
+            yield SimpleNamespace(
+                status=response.status, chunks=[response.content()], certificate=None, request_id=""
+            )
         else:
             with self.connect().send(request) as incoming:
                 yield incoming
