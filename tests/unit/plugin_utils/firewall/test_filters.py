@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from dataclasses import asdict, replace
@@ -145,6 +146,14 @@ def test_clients_get_only_the_management_port():
     assert "interval; elements = { 10.0.0.20/32, 192.0.2.0/24 }" in text
     assert "interval; elements = { 2001:db8::1/128 }" in text
     assert Rules.from_text("aether", text) == rules
+
+
+def test_what_no_rule_admits_is_dropped_at_all_ports():
+    text = Rules("aether", FORMED, {}).files("nft")["/etc/aether-firewall.nft"]
+    last_rules = dict(re.findall(r"(?s)chain (\w+) \{.*?([^\n]+)\n  \}", text))
+    assert last_rules["cluster"].strip() == "jump strangers"
+    assert last_rules["management"].strip() == "jump strangers"
+    assert last_rules["strangers"].strip() == "counter drop"
 
 
 @pytest.mark.parametrize(
