@@ -13,6 +13,7 @@ description:
   - Shows what plays say with C(ansible.builtin.debug) and C(ansible.builtin.assert), and what
     fails. On a terminal the last line names the play, and a task that takes longer than a second,
     with its host. Long lines are broken between words there.
+  - Without that line, such as in a pipe, it says every 10 seconds that the run continues.
   - The headings of a switchover are the steps of its plan, each with the side that has the traffic.
   - Everything that Ansible's default output has goes to the log file, if C(log_path) in
     C(ansible.cfg) names one. With C(-v) it goes to the screen instead.
@@ -26,6 +27,7 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 import sys
+import threading
 import time
 from collections.abc import Mapping
 from textwrap import indent
@@ -51,6 +53,8 @@ except ImportError:
     Live = None  # type: ignore[assignment,misc]
 
 
+REMIND_AFTER = 10.0  # seconds without output
+LOOK_EVERY = 0.5  # seconds
 # Modules that print lines while they run.
 TELLING = (
     "_aether_step",
@@ -102,7 +106,9 @@ class CallbackModule(Default):
         is_brief = not self._screen.verbosity
         if is_brief:
             self._display = LogOnly(self._screen)
-        self._began = self._task_began = time.monotonic()
+        self._began = self._task_began = self._shown_at = time.monotonic()
+        self._is_paused = False
+        self._has_ended = threading.Event()
         self._heading = self._shown_heading = self._task = ""
         self._ignored: Any = None  # the last host that may be unreachable
         self._end = "Done"
@@ -122,6 +128,15 @@ class CallbackModule(Default):
         line += ": %s, %.0f s" % (self._task, seconds) if seconds >= 1 else ""
         return Text(line, style="dim", no_wrap=True, overflow="ellipsis")
 
+    def _remind(self) -> None:
+        """Say that the run continues, whenever it has been silent for a while."""
+        while not self._has_ended.wait(LOOK_EVERY):
+            now = time.monotonic()
+            if self._task and not self._is_paused and now - self._shown_at >= REMIND_AFTER:
+                seconds = now - self._task_began
+                task = f" ({self._task}, {seconds:.0f} s)" if seconds >= 1 else ""
+                self._show(f"  Still running{task}.")
+
     def _show(self, text: Any, color: str | None = None) -> None:
         """Lines below the name of the play that they belong to."""
         if self._display is self._screen:
@@ -133,6 +148,12 @@ class CallbackModule(Default):
             text = yaml.safe_dump(plain(text), sort_keys=False, allow_unicode=True).splitlines()
         for line in text if isinstance(text, (list, tuple)) else [text]:
             self._screen.display(fitted(indent(str(line), "  ")), color=color, screen_only=True)
+            self._shown_at = time.monotonic()
+
+    def v2_playbook_on_start(self, playbook: Any) -> None:
+        super().v2_playbook_on_start(playbook)
+        if self._live is None:
+            threading.Thread(target=self._remind, daemon=True).start()
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         super().v2_playbook_on_play_start(play)
@@ -142,11 +163,12 @@ class CallbackModule(Default):
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         super().v2_playbook_on_task_start(task, is_conditional)
         self._task, self._task_began = name_of(task), time.monotonic()
+        self._is_paused = module_of(task) == "pause"
         if self._steps.stage or module_of(task) in TELLING:
             self._show([])  # what it waits for belongs below the name of its play
         if self._live:
             # A question of the task pause stands in the last line.
-            (self._live.stop if module_of(task) == "pause" else self._live.start)()
+            (self._live.stop if self._is_paused else self._live.start)()
 
     def v2_runner_on_start(self, host: Any, task: Any) -> None:
         super().v2_runner_on_start(host, task)
@@ -208,6 +230,7 @@ class CallbackModule(Default):
             self._display.display(str(result["exception"]))
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
+        self._has_ended.set()
         super().v2_playbook_on_stats(stats)
         if self._live:
             self._live.stop()

@@ -46,7 +46,9 @@ def taken_down():
 def test_from_nothing_to_five_under_traffic_and_again():
     first = run("ANSIBLE_STDOUT_CALLBACK=pragmatica.aether.progress bin/quickstart")
     assert "5 of 5 healthy" in first and "There is a downtime" not in first, first
-    assert "Warning" not in first and len(first.splitlines()) <= 80, first
+    # The number of reminders depends on the speed of the machine.
+    lines = [line for line in first.splitlines() if not line.startswith("    Still running")]
+    assert "Warning" not in first and len(lines) <= 80, first
     failed, sent = re.match(r"(\d+) of (\d+) requests failed", first.splitlines()[-1]).groups()
     assert int(failed) == 0 and int(sent) > 100, first
     assert FIVE_HOSTS.stat().st_mode & 0o077 == 0, "others can read the secret"

@@ -63,6 +63,14 @@ def test_it_shows_what_is_for_people_and_the_log_has_the_rest(tmp_path):
     assert "TASK [Look]" in log and "not so bad" in log and "PLAY RECAP" in log
 
 
+def test_a_long_task_is_named_in_a_pipe(tmp_path):
+    task = {"name": "Sleep", "ansible.builtin.wait_for": {"timeout": 13}}
+    python = f"ansible_python_interpreter={sys.executable}"
+    shown, log = play(tmp_path, "-e", python, plays=[{"name": "Wait", "tasks": [task]}])
+    assert "\nWait\n" in shown and "    Still running (localhost: Sleep, " in shown
+    assert "Still running" not in log
+
+
 def test_who_wants_to_see_more_gets_the_default_output(tmp_path):
     shown, _log = play(tmp_path, "-v")
     assert "TASK [Look]" in shown and "4711" in shown and shown.count("1. n1 restarts.") == 1
