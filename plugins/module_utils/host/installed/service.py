@@ -20,7 +20,7 @@ from ...api.redaction import (
     secret_values,
 )
 from ...basics.errors import Data
-from ...basics.waiting import wait_for
+from ...basics.waiting import SOON, wait_until
 from ..config.sections import settings_in
 from ..config.startup import placeholders
 from ..system.liveness import reacts
@@ -93,7 +93,8 @@ def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:
         return has_reacted
 
     if timeout > 0:
-        wait_for(is_decided, timeout)
+        # Each poll runs systemctl and reads all sockets, which slows the starting node.
+        wait_until(lambda: (is_decided(), ""), timeout, longest_pause=SOON)
     return properties(module)
 
 
