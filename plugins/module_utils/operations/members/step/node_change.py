@@ -105,7 +105,8 @@ class NodeChange:
             self.process.wait_until_it_may_stop()
         state = "stopped" if self.state == "stopped" else "restarted"
         self.done = self.process.change_service(self.service(state))
-        return f"{self.name} would be {self.state}."
+        outcome = "started" if step.action == "form" else self.state
+        return f"{self.name} would be {outcome}."
 
     # --- stop
 
