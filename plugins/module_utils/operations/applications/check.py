@@ -89,13 +89,13 @@ class Check(Requests):
                 raise AetherError("bad_version", text, node=failing.member)
             trouble = worse(before, measure(self.between(max(began, now - healthy_time))))
             trouble = trouble or unproven(answers, worked or self.members, self.path)
-            words = "checking %s on every member: it works" % self.path
-            return now - began >= healthy_time and not trouble, trouble or words
+            return now - began >= healthy_time and not trouble, trouble or "It works so far."
 
         if self.path:
             # A version that works to the end has its time, however short the deadline is.
             longest = max(self.params["healthy_deadline"], healthy_time + SPARE)
-            waited = self.session.wait(poll, longest)
+            purpose = f"Checking {self.path} on every member."
+            waited = self.session.wait(poll, longest, purpose=purpose)
             if not waited.met:
                 raise AetherError(
                     "bad_version", "The new version is not healthy: %s." % waited.last
