@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 from ..module_utils.basics.host_state import HostState
 from ..module_utils.cluster.members.host import fields_in
@@ -20,6 +20,7 @@ from ..module_utils.cluster.members.plan import Step
 from .ansible_compat.variables import raw_variables
 
 Result = Mapping[str, Any]
+Entry = TypeVar("Entry")
 
 PRIVATE = "aether__"  # the prefix of these variables
 PLAN = "aether__plan"
@@ -96,11 +97,43 @@ class Due:
     settings: Mapping[str, str] = field(default_factory=dict)
 
 
+class Registered:
+    """An attribute of HostResults: a variable, or the entry ``key`` of a registered result."""
+
+    def __init__(self, variable: str, key: str = ""):
+        self._variable = variable
+        self._key = key
+
+    def _read(self, results: HostResults) -> Any:
+        value = results.variables.get(self._variable)
+        return value.get(self._key) if value and self._key else value
+
+
+class AsMapping(Registered):
+    def __get__(self, results: HostResults, _owner: object) -> Result:
+        return self._read(results) or {}
+
+
+class AsList(Registered, Generic[Entry]):
+    def __get__(self, results: HostResults, _owner: object) -> Sequence[Entry]:
+        return self._read(results) or []
+
+
+class AsString(Registered):
+    def __get__(self, results: HostResults, _owner: object) -> str:
+        return str(self._read(results) or "")
+
+
+class AsFlag(Registered):
+    def __get__(self, results: HostResults, _owner: object) -> bool:
+        return bool(self._read(results))
+
+
 class HostResults:
     """The results among the variables of one host, or of a task on it."""
 
     def __init__(self, variables: Mapping[str, Any]):
-        self._variables = variables
+        self.variables = variables
 
     @classmethod
     def of(cls, hostvars: Any, host: str) -> HostResults:
@@ -108,13 +141,29 @@ class HostResults:
         return cls(raw_variables(hostvars, host))
 
     def _result(self, name: str) -> Result:
-        return self._variables.get(name) or {}
+        return self.variables.get(name) or {}
 
     # --- the inventory, the lock and the inspection
 
+    # What the checks of earlier roles have noted for later ones.
+    role_notes = AsMapping("aether__settings")
+    # The place in the play of the role that may use the inspection of the one before it.
+    inspected_for = AsString("aether__checked", "inspected_for")
+    # The names of what earlier roles were given.
+    role_parameters = AsList[Result]("aether__settings", "parameters")
+    lock_answer = AsMapping("aether__lock")
+    # The result of _aether_host_info, also of one that has failed.
+    inspection = AsMapping("aether__host")
+    # Its files, as host/inspection.py describes them. Empty unless it was found in order.
+    running_keeper = AsMapping("aether__host", "running_keeper")
+    # That after packages were installed.
+    later_inspection = AsMapping("aether__java_now")
+    # That of the JAR which role aether_install has verified for the host.
+    verified_release = AsString("aether__wanted_release")
+
     @property
     def is_inventory_checked(self) -> bool:
-        return "aether__inventory" in self._variables
+        return "aether__inventory" in self.variables
 
     @property
     def translated(self) -> Sequence[Result]:
@@ -123,25 +172,10 @@ class HostResults:
         return [fact for check in checks for fact in check.get("translated") or ()]
 
     @property
-    def role_notes(self) -> Result:
-        """What the checks of earlier roles have noted for later ones."""
-        return self._result("aether__settings")
-
-    @property
-    def inspected_for(self) -> str:
-        """The place in the play of the role that may use the inspection of the one before it."""
-        return str(self._result("aether__checked").get("inspected_for") or "")
-
-    @property
     def is_just_inspected(self) -> bool:
         """No task can have changed the host between its inspection and the running role."""
         is_promised = self._result("aether__checked").get("is_inspected")
         return bool(is_promised) and "active" in self.inspection
-
-    @property
-    def role_parameters(self) -> Sequence[Result]:
-        """The names of what earlier roles were given."""
-        return self.role_notes.get("parameters") or []
 
     @property
     def kept_releases(self) -> int | None:
@@ -149,86 +183,55 @@ class HostResults:
         return self.role_notes.get("kept_releases")
 
     @property
-    def lock_answer(self) -> Result:
-        return self._result("aether__lock")
-
-    @property
     def lock(self) -> HeldLock | None:
         verdict = self._result("aether__lock_verdict")
         return HeldLock(**fields_in(HeldLock, verdict)) if verdict else None
-
-    @property
-    def inspection(self) -> Result:
-        """The result of _aether_host_info, also of one that has failed."""
-        return self._result("aether__host")
 
     @cached_property
     def state(self) -> HostState:
         """What the inspection has found."""
         return HostState(**fields_in(HostState, self.inspection))
 
-    @property
-    def running_keeper(self) -> Mapping[str, str]:
-        """Its files, as host/inspection.py describes them. Empty unless it was found in order."""
-        return self.inspection.get("running_keeper") or {}
-
-    @property
-    def later_inspection(self) -> Result:
-        """That after packages were installed."""
-        return self._result("aether__java_now")
-
-    @property
-    def verified_release(self) -> str:
-        """That of the JAR which role aether_install has verified for the host."""
-        return str(self._variables.get("aether__wanted_release") or "")
-
     # --- the preflight
 
-    @property
-    def preflight_facts(self) -> Result:
-        return self._result("aether__look")
+    preflight_facts = AsMapping("aether__look")
+    jar_download = AsMapping("aether__download")
+    port_probes = AsList[Result]("aether__probed", "probes")
+    database_check = AsMapping("aether__databases")
+    preflight_findings = AsList[Result]("aether__ready", "findings")
 
     @property
     def any_facts(self) -> Result:
         return self.inspection or self.preflight_facts
 
-    @property
-    def jar_download(self) -> Result:
-        return self._result("aether__download")
-
-    @property
-    def port_probes(self) -> Sequence[Result]:
-        return self._result("aether__probed").get("probes") or []
-
-    @property
-    def database_check(self) -> Result:
-        return self._result("aether__databases")
-
-    @property
-    def preflight_findings(self) -> Sequence[Result]:
-        return self._result("aether__ready").get("findings") or []
-
     # --- the plan
 
-    @property
-    def is_rolling_reboot(self) -> bool:
-        """The play sets this, so only the variables of a task have it."""
-        return bool(self._variables.get("aether__reboots"))
+    # The play sets this, so only the variables of a task have it.
+    is_rolling_reboot = AsFlag("aether__reboots")
+    # What role aether_reboot has to do on the host.
+    maintenance = AsMapping("aether__maintenance")
+    exporter_secrets = AsList[Result]("aether__exporter_secrets", "results")
 
-    @property
-    def maintenance(self) -> Result:
-        """What role aether_reboot has to do on the host."""
-        return self._result("aether__maintenance")
-
-    @property
-    def exporter_secrets(self) -> Sequence[Result]:
-        return self._result("aether__exporter_secrets").get("results") or []
-
-    def plan(self, variable: str = PLAN) -> RegisteredPlan | None:
-        data = self._result(variable).get("plan")
+    def plan(self) -> RegisteredPlan | None:
+        data = self._result(PLAN).get("plan")
         return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
 
     # --- a user's play with the roles
+
+    # The Batch with which role aether_roll has ended.
+    finished_batch = AsMapping("aether__finished_batch")
+    # Only the rendered variables of a task have them, while a role plans.
+    hosts_to_plan = AsList[str]("aether__own_play", "hosts")
+    # Role aether_roll has begun on the host, and has not succeeded.
+    is_rolling = AsFlag("aether__is_rolling")
+    # A task sets this if its visit must refuse a host with another node.
+    checks_identity = AsFlag("aether__checks_identity")
+    # The playbook deploy sets this for its check of the inventory.
+    is_deployment = AsFlag("aether__deploys")
+    # A playbook names here the variables of the places that only it writes to.
+    written_places = AsList[str]("aether__writes")
+    # A task sets this if it does the work of the host to which it is delegated.
+    stands_in = AsFlag("aether__stands_in")
 
     @property
     def due(self) -> Due | None:
@@ -238,84 +241,38 @@ class HostResults:
         return Due(**noted) if noted and plan and noted["at"] == plan.at else None
 
     @property
-    def finished_batch(self) -> Result:
-        """The Batch with which role aether_roll has ended."""
-        return self._result("aether__finished_batch")
-
-    @property
-    def hosts_to_plan(self) -> Sequence[str]:
-        """Only the rendered variables of a task have them, while a role plans."""
-        return self._result("aether__own_play").get("hosts") or []
-
-    @property
-    def is_rolling(self) -> bool:
-        """Role aether_roll has begun on the host, and has not succeeded."""
-        return bool(self._variables.get("aether__is_rolling"))
-
-    @property
     def healthy_in_plan(self) -> Sequence[str]:
         members = (self._result(PLAN).get("cluster") or {}).get("members") or ()
         return [member["id"] for member in members if member["healthy"]]
 
-    @property
-    def checks_identity(self) -> bool:
-        """A task sets this if its visit must refuse a host with another node."""
-        return bool(self._variables.get("aether__checks_identity"))
-
-    @property
-    def is_deployment(self) -> bool:
-        """The playbook deploy sets this for its check of the inventory."""
-        return bool(self._variables.get("aether__deploys"))
-
-    @property
-    def written_places(self) -> Sequence[str]:
-        """A playbook names here the variables of the places that only it writes to."""
-        return self._variables.get("aether__writes") or []
-
-    @property
-    def stands_in(self) -> bool:
-        """A task sets this if it does the work of the host to which it is delegated."""
-        return bool(self._variables.get("aether__stands_in"))
-
     # --- the old host of a member that is replaced
 
-    @property
-    def old_host_inspection(self) -> Result:
-        """The hosts of the cluster have it."""
-        return self._result("aether__old")
-
-    @property
-    def planned_on(self) -> str:
-        """A host of the cluster, which has the plan."""
-        return str(self._variables.get("aether__planned_on") or "")
-
-    @property
-    def present_hosts(self) -> Sequence[str]:
-        """The hosts of the members before the replacement."""
-        return self._variables.get("aether__present_hosts") or []
+    # The hosts of the cluster have it.
+    old_host_inspection = AsMapping("aether__old")
+    # A host of the cluster, which has the plan.
+    planned_on = AsString("aether__planned_on")
+    # The hosts of the members before the replacement.
+    present_hosts = AsList[str]("aether__present_hosts")
 
     # --- the steps, and the end of a change
+
+    # What was left to do when aether_window ended the changes at this host.
+    steps_left = AsMapping("aether__left")
+    application_probes = AsList[Mapping[str, int]]("aether__probes")
+    # That of role aether_keeper, in a run without a plan.
+    keeper_inspection = AsMapping("aether__keeper_look")
+    is_keeper_updated = AsFlag("aether__kept", "changed_files")
+    # The last quorum check of the play verify.
+    health = AsMapping("aether__health")
+    status = AsMapping("aether__status")
+    scaling = AsMapping("aether__counts")
 
     @property
     def has_finished_step(self) -> bool:
         """A step with a sequence sets a fact, because the skipped plain one replaces its result."""
         plain_step = self._result("aether__changed")
         is_changed = bool(plain_step.get("changed")) and not plain_step.get("failed")
-        return is_changed or "aether__finished" in self._variables
-
-    @property
-    def steps_left(self) -> Result:
-        """What was left to do when aether_window ended the changes at this host."""
-        return self._result("aether__left")
-
-    @property
-    def application_probes(self) -> Sequence[Mapping[str, int]]:
-        return self._variables.get("aether__probes") or []
-
-    @property
-    def keeper_inspection(self) -> Result:
-        """That of role aether_keeper, in a run without a plan."""
-        return self._result("aether__keeper_look")
+        return is_changed or "aether__finished" in self.variables
 
     @property
     def has_keeper_role_run(self) -> bool:
@@ -325,109 +282,47 @@ class HostResults:
         return has_outcome or "changed_files" in result
 
     @property
-    def is_keeper_updated(self) -> bool:
-        return bool(self._result("aether__kept").get("changed_files"))
-
-    @property
     def verified_plan(self) -> float | None:
         """When the plan was made whose change has ended."""
-        planned_at = self._variables.get("aether__verified_plan")
+        planned_at = self.variables.get("aether__verified_plan")
         return None if planned_at is None else float(planned_at)
-
-    @property
-    def health(self) -> Result:
-        """The last quorum check of the play verify."""
-        return self._result("aether__health")
 
     @property
     def is_last_restart(self) -> bool:
         """Whether role aether_verify is in its last round. Only a task's variables show that."""
-        return self._variables.get("aether__restarts_left") == 0
-
-    @property
-    def status(self) -> Result:
-        return self._result("aether__status")
-
-    @property
-    def scaling(self) -> Result:
-        return self._result("aether__counts")
+        return self.variables.get("aether__restarts_left") == 0
 
     # --- a full restart
 
-    @property
-    def playbook(self) -> str:
-        """The one that the user has called. Only the variables of a task have it."""
-        return str(self._variables.get("aether__playbook") or "")
-
-    @property
-    def shown_state(self) -> Result:
-        """The result of _aether_state_info, from before the first stop."""
-        return self._result("aether__seen")
-
-    @property
-    def interrupted_phase(self) -> str:
-        return str(self.shown_state.get("phase") or "")
-
-    @property
-    def restart_journal(self) -> Sequence[Result]:
-        return self._result("aether__noted").get("journal") or []
-
-    @property
-    def rollback_note(self) -> Result:
-        return self._result("aether__former").get("note") or {}
-
-    @property
-    def rollback_failure(self) -> str:
-        return str(self._variables.get("aether__back_failure") or "")
+    # The one that the user has called. Only the variables of a task have it.
+    playbook = AsString("aether__playbook")
+    # The result of _aether_state_info, from before the first stop.
+    shown_state = AsMapping("aether__seen")
+    interrupted_phase = AsString("aether__seen", "phase")
+    restart_journal = AsList[Result]("aether__noted", "journal")
+    rollback_note = AsMapping("aether__former", "note")
+    rollback_failure = AsString("aether__back_failure")
 
     # --- a switchover
 
-    @property
-    def side_facts(self) -> Result:
-        return self._result("aether__side_facts").get("found") or {}
-
-    @property
-    def side_survey(self) -> Result:
-        """Only the first host of each cluster has it."""
-        return self._result("aether__side_survey").get("survey") or {}
-
-    @property
-    def switchover(self) -> Result:
-        """The plan, once the user has confirmed it."""
-        return self._result("aether__switchover")
-
-    @property
-    def stage(self) -> str:
-        """Only the variables of a play or a task have it, and only within a switchover."""
-        return str(self._variables.get("aether__stage") or "")
-
-    @property
-    def exporter_config(self) -> str:
-        """That of a monitoring host, in Base64."""
-        return str(self._result("aether__exporter_config").get("content") or "")
-
-    @property
-    def passed_stages(self) -> Sequence[str]:
-        return self._variables.get("aether__passed") or []
-
-    @property
-    def stage_problems(self) -> Sequence[str]:
-        return self._variables.get("aether__problems") or []
-
-    @property
-    def hosts_of_other_cluster(self) -> Sequence[str]:
-        """A task sets this if two clusters will use the same databases."""
-        return self._variables.get("aether__other_hosts") or []
+    side_facts = AsMapping("aether__side_facts", "found")
+    # Only the first host of each cluster has it.
+    side_survey = AsMapping("aether__side_survey", "survey")
+    # The plan, once the user has confirmed it.
+    switchover = AsMapping("aether__switchover")
+    # Only the variables of a play or a task have it, and only within a switchover.
+    stage = AsString("aether__stage")
+    # That of a monitoring host, in Base64.
+    exporter_config = AsString("aether__exporter_config", "content")
+    passed_stages = AsList[str]("aether__passed")
+    stage_problems = AsList[str]("aether__problems")
+    # A task sets this if two clusters will use the same databases.
+    hosts_of_other_cluster = AsList[str]("aether__other_hosts")
 
     # --- other plays
 
-    @property
-    def installed_parts(self) -> Result:
-        return self._result("aether__installed")
-
-    @property
-    def support_report(self) -> Result:
-        return self._result("aether__support")
+    installed_parts = AsMapping("aether__installed")
+    support_report = AsMapping("aether__support")
 
 
 class RunState:
