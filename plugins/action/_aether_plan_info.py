@@ -9,7 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.cluster.members.host import fields_in, read_hosts
+from ..module_utils.cluster.members.host import read_hosts
 from ..module_utils.cluster.members.plan import UNFINISHED
 from ..module_utils.saving.restart_journal import interrupted
 from ..plugin_utils.firewall.findings import lines_of_plan
@@ -72,10 +72,11 @@ class ActionModule(HostsAction):
 
 def _with_filter_lines(outcome: Data, inventory: Inventory) -> Data:
     """Add to the summary of an accepted plan what happens to the packet filter."""
-    plan = RegisteredPlan(outcome["plan"], **fields_in(RegisteredPlan, outcome["plan"]))
-    lines = [] if plan.refusals else lines_of_plan(inventory, plan)
+    plan = RegisteredPlan.from_data(outcome["plan"])
+    lines = [] if plan.messages.refusals else lines_of_plan(inventory, plan)
     if not lines:
         return outcome
     # The first line of a plan without steps says that nothing changes.
-    summary = [*lines, *plan.summary[1:]] if plan.done else [*plan.summary, *lines]
+    planned = plan.messages.summary
+    summary = [*lines, *planned[1:]] if plan.done else [*planned, *lines]
     return {**outcome, "plan": {**plan.data, "summary": summary}}

@@ -33,6 +33,35 @@ NO_PLAN: Result = {
 
 
 @dataclass(frozen=True)
+class ClusterBefore:
+    """The cluster as the plan has found it."""
+
+    baseline: Sequence[str] = ()
+    left_down: Sequence[str] = ()
+    stays_down: Sequence[str] = ()
+    ran: Mapping[str, int] = field(default_factory=dict)
+    previous_release: str = ""
+
+
+@dataclass(frozen=True)
+class PlanMessages:
+    """What the plan tells the user."""
+
+    summary: Sequence[str] = ()
+    refusals: Sequence[Result] = ()
+    remaining: Sequence[str] = ()
+    lost: str = ""  # the data that a forming loses, as sentences
+
+
+@dataclass(frozen=True)
+class CountsToSet:
+    """The instance counts that the end of the run sets."""
+
+    slice_instances: object = None
+    counts_last: Mapping[str, int] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
 class RegisteredPlan:
     """What tasks and plugins read of the result ``plan`` of _aether_plan_info."""
 
@@ -42,23 +71,24 @@ class RegisteredPlan:
     since: str = ""
     members: Sequence[str] = ()
     new: Sequence[str] = ()
-    baseline: Sequence[str] = ()
-    left_down: Sequence[str] = ()
-    stays_down: Sequence[str] = ()
-    ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
-    remaining: Sequence[str] = ()
-    lost: str = ""  # the data that a forming loses, as sentences
-    previous_release: str = ""
-    summary: Sequence[str] = ()
-    refusals: Sequence[Result] = ()
     done: bool = False
     stays_stopped: bool = False
     anew: bool = False
     save: bool = False
     copies_jars: bool = True
-    slice_instances: object = None
-    counts_last: Mapping[str, int] = field(default_factory=dict)
+    before: ClusterBefore = ClusterBefore()
+    messages: PlanMessages = PlanMessages()
+    counts: CountsToSet = CountsToSet()
+
+    @classmethod
+    def from_data(cls, data: Result) -> RegisteredPlan:
+        """Read the result, which has the fields of the three parts beside the plan's own."""
+        known = fields_in(cls, data)
+        known["before"] = ClusterBefore(**fields_in(ClusterBefore, data))
+        known["messages"] = PlanMessages(**fields_in(PlanMessages, data))
+        known["counts"] = CountsToSet(**fields_in(CountsToSet, data))
+        return cls(data, **known)
 
     @cached_property
     def steps(self) -> tuple[Step, ...]:
@@ -214,7 +244,7 @@ class HostResults:
 
     def plan(self) -> RegisteredPlan | None:
         data = self._result(PLAN).get("plan")
-        return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
+        return RegisteredPlan.from_data(data) if data else None
 
     # --- a user's play with the roles
 
@@ -371,7 +401,7 @@ class RunState:
     @property
     def ran_before(self) -> Mapping[str, int]:
         """The slices that the change must leave running. Empty once it has ended."""
-        return {} if self.has_ended else self.plan.ran
+        return {} if self.has_ended else self.plan.before.ran
 
     @property
     def inspections(self) -> dict[str, Result]:

@@ -20,13 +20,20 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.gates import Gates
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import RunEnd
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RegisteredPlan
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import (
+    ClusterBefore,
+    CountsToSet,
+    PlanMessages,
+    RegisteredPlan,
+)
 from support.files.python_tools import ROOT, run
 
 PYTHON = [*ROOT.glob("plugins/**/*.py"), *ROOT.glob("playbooks/**/*.py")]
 YAML = [*ROOT.glob("roles/*/*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
 # Tasks pass these to their own action. They are no results.
 OF_TASKS = {"aether__if_reachable", "aether__stopped"}
+PLAN_PARTS = (RegisteredPlan, ClusterBefore, PlanMessages, CountsToSet)
+OF_PLAN = {field.name for part in PLAN_PARTS for field in fields(part)}
 TYPOS = """
 from dataclasses import replace
 from {plugins}.module_utils.cluster.members.member_step import MemberStep
@@ -77,7 +84,7 @@ def test_tasks_read_only_fields_that_a_step_has():
         ("aether__host_plan", {field.name for field in fields(HostPlan)}),
         ("aether__batch", {field.name for field in fields(Batch)}),
         ("aether__run_end", {field.name for field in fields(RunEnd)}),
-        ("aether__plan.plan", {"steps", *(field.name for field in fields(RegisteredPlan))}),
+        ("aether__plan.plan", {"steps", *OF_PLAN} - {"before", "messages", "counts"}),
     ],
     ids=["host_plan", "batch", "run_end", "plan"],
 )

@@ -148,7 +148,7 @@ def closing_notes(run: RunState, variables: Variables) -> list[str]:
     if not run.plan.steps:
         return inventory
     probes = [counts for host in run.plan.everyone for counts in run.of(host).application_probes]
-    has_counts = bool(run.plan.slice_instances)
+    has_counts = bool(run.plan.counts.slice_instances)
     idle = unused_capacity(status["slices"], has_counts) if run.plan.change == "add" else []
     dead = [MAY_RETURN % node for node in _left_while_down(run, variables)]
     path = variables.get("aether_check_path") or ""

@@ -12,10 +12,11 @@ from ..run_state import RegisteredPlan
 
 def rollback_lines(plan: RegisteredPlan, inventory: Inventory) -> list[str]:
     """Name the command. Empty if the run has not changed the Aether build."""
-    if not plan.previous_release or inventory.variable("ansible_check_mode"):
+    release = plan.before.previous_release
+    if not release or inventory.variable("ansible_check_mode"):
         return []
     playbook = f"pragmatica.aether.{'full_restart' if plan.anew else 'upgrade'}"
     return [
         "To roll this upgrade back, run this with your other options:",
-        f"  {inventory.command()} {playbook} -e aether_release={plan.previous_release}",
+        f"  {inventory.command()} {playbook} -e aether_release={release}",
     ]

@@ -85,7 +85,7 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
     node = ids.get(variables.host, "")
     requested = variables.get("aether_change") or APPLY
     with_steps = [step.host for step in run.plan.steps]
-    stays = node in run.plan.baseline and node in run.plan.members
+    stays = node in run.plan.before.baseline and node in run.plan.members
     after = demand_after(run, later)
     is_verified = verifies and variables.host in with_steps and requirement(run) == "complete"
     return Batch(

@@ -44,7 +44,8 @@ def demand_after(run: RunState, later_hosts: Collection[str]) -> Demand:
     if done and done[-1].awaits_partner:  # it has no seat yet
         started.remove(done[-1].node)
     joining = {step.node for step in pending if step.new}
-    members = {*plan.members, *plan.baseline} - joining - stopped.difference(plan.members)
-    expected = set(plan.baseline) if lacks_majority else healthy
+    baseline = plan.before.baseline
+    members = {*plan.members, *baseline} - joining - stopped.difference(plan.members)
+    expected = set(baseline) if lacks_majority else healthy
     demanded = ((expected - stopped) | started).intersection(plan.members)
     return Demand(sorted(members), sorted(demanded))

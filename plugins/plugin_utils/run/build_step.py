@@ -108,7 +108,7 @@ def _regains_traffic(step: MemberStep) -> bool:
 def build_step_of_old_host(run: RunState, variables: Variables) -> MemberStep:
     """Build the stop of the member that is replaced, which comes before the steps of the plan."""
     plan = RunState(run.hostvars, run.own.planned_on).plan
-    stop = its_stop(str(variables["aether_replace"]), plan.baseline)
+    stop = its_stop(str(variables["aether_replace"]), plan.before.baseline)
     return replace(build_step(run, replace(stop, host=run.host), variables), stays_member=False)
 
 
@@ -116,7 +116,7 @@ def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None
     """Build what an earlier run has left of the host's step. None if this run does none of it."""
     note = UnfinishedStep.from_line(run.own.state.unfinished_step)
     node = str(variables.get("aether_node_id") or run.host)
-    is_member = node in run.plan.baseline
+    is_member = node in run.plan.before.baseline
     has_left = note.action == "stop" and not run.own.state.active
     if not (is_member or has_left) or _first_step_goes_first(run):
         return None
@@ -189,12 +189,12 @@ def _tries_scratch_node(planned: Step, variables: Variables) -> bool:
 
 def has_graceful_steps(run: RunState, variables: Variables) -> bool:
     """Tell whether members leave the load balancer. Without a slice, there is no traffic."""
-    return bool(value_of("aether_graceful", variables) and run.plan.ran)
+    return bool(value_of("aether_graceful", variables) and run.plan.before.ran)
 
 
 def _may_be_graceful(run: RunState, planned: Step) -> bool:
     is_idle = planned.action == "form" or planned.only_resizes or run.plan.anew
-    has_slices = bool(run.plan.ran) or not run.is_planned
+    has_slices = bool(run.plan.before.ran) or not run.is_planned
     return has_slices and _gets_traffic(run) and not is_idle
 
 

@@ -73,7 +73,7 @@ def wrong_hosts(batch: Batch, inventory: Inventory) -> str:
 def wrong_plan(batch: Batch, inventory: Inventory) -> str:
     """Check a new plan. With another change than apply, plays with aether_roll may follow."""
     run = RunState(inventory.hostvars, inventory.here.host)
-    if run.plan.refusals or not (batch.is_serial or batch.requested == APPLY):
+    if run.plan.messages.refusals or not (batch.is_serial or batch.requested == APPLY):
         return ""
     lost = [host for host in batch.hosts if host not in run.plan.everyone]
     if lost and (batch.is_serial or run.plan.change != "remove"):

@@ -95,9 +95,9 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
 
 def _incomplete(run: RunState) -> str:
     """Predict that the real run would wait in vain for members. Empty if it would not."""
-    if not run.plan.stays_down:
+    if not run.plan.before.stays_down:
         return ""
-    names = ", ".join(run.plan.stays_down)
+    names = ", ".join(run.plan.before.stays_down)
     sentence = f"The cluster would not be complete, because no step starts {names}. {ASK_STATUS}"
     return with_code(sentence, "quorum")
 
@@ -132,7 +132,7 @@ def members_at_end(run: RunState) -> list[str]:
 
 def sets_counts(run: RunState, is_dry_run: bool) -> bool:
     """Tell whether counts are due. Not before all steps are done."""
-    has_counts = run.plan.slice_instances or run.plan.counts_last
+    has_counts = run.plan.counts.slice_instances or run.plan.counts.counts_last
     # The autoscaler may raise a count beyond the remaining members after the plan.
     may_be_too_high = run.plan.change == "remove"
     has_steps_left = run.steps_left or (is_dry_run and run.plan.steps)
@@ -154,7 +154,7 @@ def requirement(run: RunState) -> str:
 
 def left_down(run: RunState) -> list[str]:
     """Name the members that were down in the plan, and that the user has left out of the run."""
-    return [node for node in run.plan.left_down if node in run.plan.members]
+    return [node for node in run.plan.before.left_down if node in run.plan.members]
 
 
 def vanished_slices(run: RunState) -> list[str]:
@@ -206,7 +206,7 @@ def last_notes(run: RunState, variables: Variables) -> list[str]:
     """Write the lines below the last table."""
     return [
         *scaled_slices(run),
-        *run.plan.remaining,
+        *run.plan.messages.remaining,
         *left_to_do(run),
         *closing_notes(run, variables),
         *smaller_slices(run),

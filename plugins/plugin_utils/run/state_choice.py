@@ -122,7 +122,7 @@ def before_backup(states: HostStates, run: RunState, variables: Variables) -> Da
 
 def may_lack_state(run: RunState) -> bool:
     """Tell whether this run has started or found an empty cluster, and hosts with saved states."""
-    is_empty = run.plan.forms or (run.plan.change == "start" and not run.plan.ran)
+    is_empty = run.plan.forms or (run.plan.change == "start" and not run.plan.before.ran)
     if not is_empty or run.brings_state or run.has_ended:
         return False
     return any(run.of(host).state.state_reports for host in run.plan.everyone)
