@@ -20,6 +20,9 @@ WAY_FROM_APRIL = (
     " of 1.0.0-rc4, run restore_state for the settings, and deploy rebuilt slices."
 )
 
+# What the API shows in place of a secret value: in 1.0.0-rc4, and in the release after it.
+MASKS = ("***REDACTED***", "<redacted>")
+
 VERSION = re.compile(r"[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}[A-Za-z0-9.+_-]{0,40}")
 BUILD = re.compile(r"(-SNAPSHOT)?(\+.*)?$")  # says nothing about the release
 

@@ -24,7 +24,7 @@ import shutil
 import zipfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -32,6 +32,7 @@ from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
 from ..basics.files import ZIP_ERRORS, sync
 from ..basics.limits import STATE_FILE
+from ..basics.release import MASKS
 from ..cluster.applications.blueprints import from_toml
 from . import stored
 from .blueprint_files import fits, text_of, whole_file
@@ -105,6 +106,17 @@ class Saved:
         if file and not fits(file, kept):  # the state was fitted to another cluster
             return whole_file(self.state, kept) or text
         return text
+
+
+def without_masks(found: Saved) -> Saved:
+    """Count a mask that an earlier version has saved as a value that was left out.
+
+    ``read`` does not, because the checksum of a state covers its values.
+    """
+    masked = sorted(key for key, value in found.state.overrides.items() if value in MASKS)
+    overrides = {**found.state.overrides, **dict.fromkeys(masked)}
+    state = replace(found.state, overrides=overrides)
+    return replace(found, state=state, left_out=(*found.left_out, *masked))
 
 
 def jar_in(path: str, artifact: str) -> Path:

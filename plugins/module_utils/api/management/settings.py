@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from ...basics.release import MASKS
 from ...cluster.load.built_in_threshold import without_built_in
 from ..client import Client, Endpoint, Write
 from ..reading import (
@@ -64,7 +65,7 @@ class Settings:
         """
         found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
         values = {key: found.exact(key) for key in found.names()}
-        return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
+        return {key: None if value in MASKS else value for key, value in values.items()}
 
     def set_override(self, key: str, value: str) -> Write:
         return "POST", self.CONFIG, {"key": key, "value": value}

@@ -192,6 +192,7 @@ class Restore:
 
     def __init__(self, found: saved.Saved, params: Options, session: Session):
         self.session, self.params = session, params
+        found = saved.without_masks(found)
         most = max(0, params["max_instances"])
         state = restorable_part(found)
         state = with_counts_up_to(state, most) if most else state

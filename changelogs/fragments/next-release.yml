@@ -1,0 +1,5 @@
+---
+bugfixes:
+  - The mask ``<redacted>``, which the release after Aether 1.0.0-rc4 shows for a secret override, is
+    never saved or restored as a value. If a saved state has it, give the value in
+    ``aether_overrides``.
