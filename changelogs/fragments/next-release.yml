@@ -3,3 +3,6 @@ bugfixes:
   - The mask ``<redacted>``, which the release after Aether 1.0.0-rc4 shows for a secret override, is
     never saved or restored as a value. If a saved state has it, give the value in
     ``aether_overrides``.
+minor_changes:
+  - The collection follows the source of the release after Aether 1.0.0-rc4 in its events, its answer
+    to a wrong API key, its validation of blueprints, and its exit codes 70 and 75.

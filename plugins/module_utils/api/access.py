@@ -19,7 +19,7 @@ from typing import Protocol, TypeVar
 
 from .endpoints import Endpoint, EndpointTrouble
 
-WRONG_KEY = 403
+WRONG_KEY = (403, 401)  # of 1.0.0-rc4, and of the release after it
 
 
 class HasStatus(Protocol):
@@ -82,7 +82,7 @@ class Accesses:
     ) -> Answer:
         """Without TLS, only the key that a node accepts shows which secret it has."""
         answer = request(access)
-        if answer.status == WRONG_KEY and self._has_two_secrets and not access.has_tls:
+        if answer.status in WRONG_KEY and self._has_two_secrets and not access.has_tls:
             access = replace(access, has_previous_secret=not access.has_previous_secret)
             answer = request(access)
         self._last[endpoint.url] = access

@@ -545,7 +545,9 @@ def refusal(endpoint: Endpoint, path: str, answer: Answer) -> EndpointTrouble:
     """For an answer with an unexpected status."""
     url, status, error = endpoint.url, answer.status, answer.error or "no reason given"
     if status in (401, 403):
-        what = "needs an API key" if status == 401 else "refuses the API key"
+        # After 1.0.0-rc4, a wrong key gets 401, too.
+        lacks_key = status == 401 and "Invalid API key" not in error
+        what = "needs an API key" if lacks_key else "refuses the API key"
         advice = f"Set {named('aether_api_key')} or AETHER_API_KEY."
         return EndpointTrouble("unauthorized", f"{what} ({status}: {error}). {advice}", url=url)
     if 300 <= status < 400 or status == 404:

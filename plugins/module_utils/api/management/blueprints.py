@@ -33,6 +33,8 @@ from .settings import Settings
 ANY_SLICE = "a slice"
 GIVEN_UP = ("FAILED", "ROLLED_BACK")
 LATEST = 2**33  # seconds since 1970 that a date can still show
+# After 1.0.0-rc4, a validation also looks for the JARs, which a deployment copies only later.
+NO_JAR = "Artifact not found in "
 MOST_STREAMS = 20  # that a message names
 DEPLOYMENT_OVER = ("COMPLETED", "ROLLED_BACK", "FAILED")
 
@@ -72,6 +74,8 @@ class Blueprints(Events, Settings):
             [found.cleaner.text(str(entry)) for entry in found.entries(name)]
             for name in ("errors", "warnings")
         )
+        if errors and all(NO_JAR in error for error in errors):
+            return [], warnings
         is_valid = errors or found.get("valid", FLAG)
         return errors if is_valid else ["The cluster refuses it without a reason."], warnings
 

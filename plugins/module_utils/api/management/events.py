@@ -43,7 +43,7 @@ class Events:
 
     def _events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
         """With a ``timestamp``, and the member's name in ``details``, as operations read them."""
-        after = since and "?sinceSeq=%d" % (seconds_of(since[:SECONDS] + "Z") * 1000)
+        after = since and _query_after(since[:SECONDS] + "Z")
         found = read_list(client, endpoint, EVENTS + after, MOST_EVENTS)
         for event in found:
             milliseconds = int(event.inner("at").number("packed") or 0) >> COUNTER_BITS
@@ -94,6 +94,11 @@ class Events:
         reason = short_reason(event.cleaner.text(details.exact("reason"))) if kind == FAILED else ""
         instance = details.artifact("artifact"), details.node("nodeId")
         return Event(at, kind, "", *instance, reason)
+
+
+def _query_after(instant: str) -> str:
+    """Ask for later events. 1.0.0-rc4 reads only the first parameter, its successor the second."""
+    return "?sinceSeq=%d&since=%s" % (seconds_of(instant) * 1000, instant)
 
 
 def _warning(event: Fields) -> OperatorWarning:

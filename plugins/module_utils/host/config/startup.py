@@ -35,6 +35,7 @@ PORT_TAKEN = (
 )
 FAILED = "Correct what this error names, or use another Aether version."
 FRESH = "Its launcher starts it again, under a fresh id."
+NOT_PERSISTED = f"It could not keep the cluster's state. Check aether_heap. {FRESH}"
 # Text in the journal of a process that has ended -> what to do. The first match counts.
 CAUSES = {
     "was used before": "It has no admission adapter. Run status.",
@@ -49,6 +50,8 @@ CAUSES = {
     "reason=QUORUM_LOSS": "It had no majority for too long, and has halted. Run site.",
     "reason=COMMANDED": "The cluster has drained it. " + FRESH,
     "Node did not stop within": FRESH,
+    "could not persist it": NOT_PERSISTED,
+    "voter-change listener failed": FRESH,
     "OutOfMemoryError": "Raise aether_heap.",
     "FATAL": "Correct what this error names.",
     "Address already in use": PORT_TAKEN,
@@ -64,6 +67,8 @@ CAUSES = {
 EXIT_CODES = {
     2: "It was drained, had no majority for too long, or its gossip port is taken. Run site.",
     65: CAUSES["refusing to start: config file"],
+    70: "It could no longer follow the cluster's state. " + FRESH,
+    75: NOT_PERSISTED,
     78: "The cluster knows its id from another process. " + FRESH,
 }
 KEY_DEMANDED = (401, 403)

@@ -131,6 +131,7 @@ def test_a_member_that_hangs_is_not_asked_again():
     "status, error, kind, part",
     [
         (401, "X-API-Key header required", "unauthorized", "needs an API key"),
+        (401, "Invalid API key", "unauthorized", "refuses the API key"),
         (403, "Invalid API key", "unauthorized", "refuses the API key"),
         (302, "", "not_aether", "another version"),
         (404, "", "not_aether", "another version"),
