@@ -6,3 +6,5 @@ bugfixes:
 minor_changes:
   - The collection follows the source of the release after Aether 1.0.0-rc4 in its events, its answer
     to a wrong API key, its validation of blueprints, and its exit codes 70 and 75.
+  - The line ``version`` of a blueprint is no longer sent. The Maven plugin of Aether 1.0.0-rc4 writes
+    it, no node reads it, and the next release refuses it.

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from ...basics.errors import Data
 from ...basics.names import base
 from ...basics.times import utc
+from ...cluster.applications.blueprint_text import without_version
 from ...cluster.applications.blueprints import Document
 from ...cluster.applications.failures import DELETED, FAILED, Event, short_reason
 from ...cluster.applications.succession import as_running, superseded
@@ -48,7 +49,7 @@ class Blueprints(Events, Settings):
 
     def apply(self, text: str) -> Write:
         """Of a blueprint in TOML. The cluster may still reject it later (docs/product.md 9)."""
-        return "POST", self.BLUEPRINT, text
+        return "POST", self.BLUEPRINT, without_version(text)
 
     def not_bound(self, answer: Answer) -> list[str]:
         """Sentences about the streams that the answer to ``apply`` names as rejected."""
@@ -66,7 +67,7 @@ class Blueprints(Events, Settings):
     ) -> tuple[list[str], list[str]]:
         """(errors, warnings) of a member about a blueprint. Changes nothing."""
         path = self.BLUEPRINT + "/validate"
-        answer = client.probe(endpoint, "POST", path, text)
+        answer = client.probe(endpoint, "POST", path, without_version(text))
         if answer.status != 200:
             raise refusal(endpoint, path, answer)
         found = fields(answer, endpoint, path)

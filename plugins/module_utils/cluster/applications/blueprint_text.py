@@ -57,6 +57,17 @@ def normalized(text: str) -> str:
     return _with_names(text, lambda _key, name: as_node_writes(name))
 
 
+def without_version(text: str) -> str:
+    """Drop the line ``version`` at the top of the file.
+
+    The Maven plugin of Aether 1.0.0-rc4 writes it. No node reads it, and later ones refuse it.
+    """
+    statements = list(_statements(text))
+    at_the_top = list(takewhile(lambda statement: not _is_header(statement), statements))
+    kept = [statement for statement in at_the_top if _key_of(statement) != "version"]
+    return "".join([*kept, *statements[len(at_the_top) :]])
+
+
 def renamed_in(text: str, key: str, new_names: Mapping[str, str]) -> str:
     """Replace the blueprint's ``id``, or the ``artifact`` of its slices."""
     return _with_names(text, lambda own, name: new_names.get(name, name) if own == key else name)

@@ -15,6 +15,7 @@ from collections.abc import Sequence
 
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
+from ...cluster.applications.blueprint_text import without_version
 from ...cluster.applications.migrations import COMPLETED, FAILED, Schema, after_failure, if_it_hangs
 from ...cluster.applications.slice_plan import Policy
 from ...host.jars.slice_jar import BLUEPRINT, BlueprintJar
@@ -63,7 +64,8 @@ def _start(session: Session, deployment: Deployment, jar: BlueprintJar, running:
     """``running``: the text of the blueprint that the migrations come with."""
     names = sorted(deployment.migrations)
     carrier = renamed(deployment.name, "-migrations")
-    deployment.jars.store_changed(f"{carrier}:blueprint", jar.path, BLUEPRINT, jar.text, running)
+    text = without_version(running)
+    deployment.jars.store_changed(f"{carrier}:blueprint", jar.path, BLUEPRINT, jar.text, text)
     before = ask(session, session.dialect.schemas)
 
     def took_effect() -> bool:

@@ -62,3 +62,10 @@ def test_a_jar_that_is_not_copied_yet_is_no_objection(monkeypatch, error, counts
 def test_an_exit_code_is_explained(code, words):
     (finding,) = check_start({"running": False, "exit_code": code}, {"node": "n1"})
     assert words in finding.sentence
+
+
+def test_the_line_version_of_the_maven_plugin_is_not_sent():
+    head = '# version = "0"\nid = "org.example:shop:1.0.0"\n'
+    tail = '\n[[slices]]\nartifact = "org.example:cart:1.0.0"\n[config]\nversion = "2"\n'
+    assert API.apply(f'{head}version = "1.0.0"\n{tail}')[2] == head + tail
+    assert API.apply(head + tail)[2] == head + tail
