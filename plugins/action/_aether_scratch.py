@@ -2,10 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""With a step of a plan: makes the scratch node from the inventory, and judges its start."""
+"""Makes the scratch node of a step from the inventory, and judges its start."""
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -41,17 +42,14 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        arguments = plain(self._task.args)
-        step = arguments.pop("step", None)
-        if not step:
-            return self._start(arguments, task_vars)
+        step = plain(self._task.args["step"])
         variables = Inventory(task_vars, self._templar.template).here
         node = refusing(ScratchNode)(variables, MemberStep.from_data(step))
-        result = self._start({**refusing(node.options)(), **arguments}, task_vars)
-        if "nodes" not in result:
+        result = self._start(refusing(node.options)(), task_vars)
+        if "outcome" not in result:
             text = UNTRIED % (variables.host, " ".join(reason(result)))
             return {**result, "failed": True, "msg": text}
-        outcome = result["nodes"][0]
+        outcome = result["outcome"]
         findings = node.findings(outcome)
         if not findings:
             return {**result, "msg": "A scratch node of %s has started." % node.name}
@@ -63,6 +61,7 @@ class ActionModule(ActionBase):
 
     def _start(self, arguments: Data, task_vars: Any) -> Data:
         use_pipelining(self)  # the files have secrets
+        arguments["node"] = json.dumps(plain(arguments["node"]))  # one value, which no log shows
         result: Data = self._execute_module(None, arguments, task_vars=task_vars)
         result.pop("invocation", None)
         return result

@@ -61,9 +61,8 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import AetherError, Data, with_code
-from ..module_utils.basics.options import options, with_defaults
-from ..module_utils.host.installed.written_files import FILE
-from ..module_utils.host.scratch import NODE, Scratch
+from ..module_utils.basics.options import options
+from ..module_utils.host.scratch import Scratch
 from ..module_utils.host.system.runtimes import find_java
 from ..module_utils.operations.ending import end_with_reader
 from ..module_utils.operations.rehearsal import run as rehearsal
@@ -88,8 +87,8 @@ def on_this_host(module: Any, node: Data) -> Data:
     for folder in node["folders"]:
         os.makedirs(folder)
         os.chown(folder, user.pw_uid, user.pw_gid)
-    files = [with_defaults(FILE, **{**file, "group": group}) for file in node["files"]]
-    return with_defaults(NODE, **{**node, "group": group, "files": files})
+    files = [{**file, "group": group} for file in node["files"]]
+    return {**node, "group": group, "files": files}
 
 
 def main() -> None:

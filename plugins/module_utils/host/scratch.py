@@ -31,7 +31,7 @@ from typing import Any, TypeVar
 from ..api.loopback import send
 from ..api.redaction import scrubbed
 from ..basics.errors import AetherError, Data
-from ..basics.options import options, required
+from ..basics.options import with_defaults
 from ..basics.waiting import wait_for
 from .installed.running import text_of
 from .installed.service import HEAD, secrets
@@ -43,17 +43,13 @@ from .system.shared_file import with_lines
 from .system.systemd import read_environment, read_options
 from .system.unit import property_of
 
+# ``name``, ``command``, ``user``, ``group``; ``properties``: more lines of its systemd service.
+# ``port``: where it answers; ``probe_path``: what to request there without a key; ``tls``.
+# ``folders``: those of the host in whose place it finds empty ones, and may write.
+# ``files``: with the options FILE. It gets copies, which its command and properties then name.
 Node = Mapping[str, Any]
 T = TypeVar("T")
 
-NODE = {
-    **required(name="str"),
-    "command": {"type": "list", "elements": "str", "required": True},
-    "files": {"type": "list", "elements": "dict", "default": [], "options": FILE},
-    **options(port=8080, user="aether", group="aether", properties=[]),
-    **options(probe_path="", tls=False),
-    **options("path", folders=[]),
-}
 CLONE_NEWNET = 0x40000000
 # systemd forgets a transient unit that has ended, and its exit code.
 SCRIPT = 'trap : TERM\n%s\necho "Ended with exit code $?"\n'
@@ -110,7 +106,7 @@ class Scratch:
         return code, output, errors
 
     def start(self, node: Node) -> None:
-        """``node``: see the option ``nodes`` of _aether_scratch. It may start again later."""
+        """Start a node. It may start again later."""
         home = self.folder / node["name"]
         self.starts[node["name"]] += 1
         (home / "output").unlink(missing_ok=True)
@@ -186,6 +182,7 @@ class Scratch:
 
     def _copy(self, file: Mapping[str, Any], home: Path) -> str:
         """Write the file as _aether_service would, but below ``home``. Returns where."""
+        file = with_defaults(FILE, **file)
         content, copy = text_of(file), home / "files" / file["path"].lstrip("/")
         if file["shared"]:
             content = with_lines(read_text(file["path"]), content)

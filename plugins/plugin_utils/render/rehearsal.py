@@ -75,7 +75,7 @@ class Rehearsal:
         entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(NAMES)]
         step = MemberStep(Step(name, "form", start=Start(entries=tuple(entries))))
         variables = {"aether_" + variable: value for variable, value in own.items()}
-        node: Data = ScratchNode(variables, step).options()["nodes"][0]
+        node: Data = ScratchNode(variables, step).options()["node"]
         # Other programs may run as this user, and would lose their shared memory.
         node["properties"].remove("RemoveIPC=true")
         node["properties"].append("CPUWeight=20")  # a member on this host goes first

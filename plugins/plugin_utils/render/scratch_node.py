@@ -72,7 +72,7 @@ class ScratchNode:
         }
         scratch["files"] = [file for file in scratch["files"] if not file.get("directory")]
         timeout = node["ready_timeout"]
-        return {"nodes": [scratch], "service": node["service_name"], "timeout": timeout}
+        return {"node": scratch, "service": node["service_name"], "timeout": timeout}
 
     def _command(self, lines: list[str]) -> list[str]:
         """That of the unit, with the release that the link ``current`` does not lead to yet."""

@@ -114,7 +114,7 @@ def test_only_the_snapshot_of_this_restart_is_put_back(files, tmp_path, text):
 def test_a_scratch_node_has_the_new_release_and_knows_no_member():
     option = '-Dwords=100% "of" $HOME\\'
     variables = {**SECRET, "aether_java_options": [option]}
-    (node,) = ScratchNode(variables, MemberStep.from_data(STEP)).options()["nodes"]
+    node = ScratchNode(variables, MemberStep.from_data(STEP)).options()["node"]
     command = node["command"]
     assert option in command and jar_in(command) == "/opt/aether/releases/abc/aether-node.jar"
     assert (
