@@ -92,10 +92,11 @@ def keeper_ports(module: Any) -> list[dict[str, Any]]:
     return [{**port._asdict(), **service.use_of(port.protocol, port.port, unit)}]
 
 
-def listen_on_free(ports: list[dict[str, Any]], given: dict[str, Any]) -> list[dict[str, Any]]:
-    """Start one listener. Returns the errors of ports that it cannot open."""
+def listen_on_free(ports: list[dict[str, Any]], given: dict[str, Any]) -> None:
+    """Start one listener."""
     free = [port for port in ports if port["state"] == "free" and port["name"] != "app-http"]
-    return listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
+    if given["listen"]:
+        listening.listen(free, given["listen"], given["askers"])
 
 
 def has_listener(ports: list[dict[str, Any]]) -> bool:
@@ -128,7 +129,8 @@ def main() -> None:
         ports = ports_of(given, unit)
     # A listener stays longer if a firewall hides it. That of the keeper must not delay the node.
     of_keeper = keeper_ports(module)
-    errors = listen_on_free(ports, given) + listen_on_free(of_keeper, given)
+    listen_on_free(ports, given)
+    listen_on_free(of_keeper, given)
     command = " ".join(service.command_of(unit))
     if has_launcher(unit["ExecStart"]):  # its process has the members as they were at its start
         command = unit["ExecStart"]
@@ -153,7 +155,6 @@ def main() -> None:
         peers=peers_of(command),
         has_launcher=has_launcher(command),
         ports=ports + of_keeper,
-        listen_errors=errors,
         firewall=read_filter(module, given["service"]),
         unprivileged_port_start=lowest_unprivileged_port(),
         clock={"began": began, "ended": time.time()},

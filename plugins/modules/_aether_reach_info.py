@@ -21,43 +21,11 @@ options:
     type: str
     default: ""
   targets:
-    description: The ports to test. By default those of every host of the cluster, from the results
-      of role C(aether_preflight).
+    description: The ports to test. The action plugin sets them with C(reach_targets) in
+      C(module_utils/host/preflight/reachability.py).
     type: list
     elements: dict
     default: []
-    suboptions:
-      host:
-        description: Inventory name of the peer.
-        type: str
-        required: true
-      address:
-        description: Its address or name.
-        type: str
-        required: true
-      name:
-        description: The name of the port, such as C(management).
-        type: str
-        required: true
-      protocol:
-        description: Its protocol.
-        type: str
-        choices: [tcp, udp]
-        required: true
-      port:
-        description: Its number.
-        type: int
-        required: true
-      method:
-        description:
-          - V(listener) sends a test packet to a listener of
-            M(pragmatica.aether._aether_preflight_info).
-          - V(connect) opens a TCP connection.
-          - V(quic) sends a packet with a reserved version of QUIC. A server answers with its
-            versions, and keeps no connection.
-        type: str
-        choices: [listener, connect, quic]
-        required: true
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -70,7 +38,7 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.basics.options import options, required
+from ..module_utils.basics.options import options
 from ..module_utils.host.preflight import listening
 from ..module_utils.host.system.threads import ask_at_once
 
@@ -91,15 +59,7 @@ REJECTED = {
 }
 
 
-TARGET = {
-    **required(host="str", address="str", name="str", port="int"),
-    "protocol": {"choices": ["tcp", "udp"], "required": True},
-    "method": {"choices": ["listener", "connect", "quic"], "required": True},
-}
-ARGUMENT_SPEC = {
-    **options(seconds=3.0, me=""),
-    "targets": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
-}
+ARGUMENT_SPEC = {**options(seconds=3.0, me=""), **options("dict", targets=[])}
 
 
 class Outcome(NamedTuple):

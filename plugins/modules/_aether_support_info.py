@@ -43,10 +43,6 @@ options:
     description: The file of the cluster's lock.
     type: path
     default: /run/aether.lock
-  lines:
-    description: How many of the journal's last lines are collected.
-    type: int
-    default: 2000
 extends_documentation_fragment:
   - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
@@ -75,11 +71,12 @@ from ..module_utils.host.system.systemd import read_environment
 from ..module_utils.host.system.unit import UnitFiles, main_process, properties
 
 DUMPED_WITHIN = 2.0  # seconds, for a thread dump
+JOURNAL_LINES = 2000
 ARGUMENT_SPEC = {
     "node_id": {"required": True},
     **FOLDERS,
     **options("path", lock_path="/run/aether.lock"),
-    **options(service="aether", other_services=[], lines=2000),
+    **options(service="aether", other_services=[]),
     **options(cluster_port=8090, management_port=8080),
 }
 
@@ -143,7 +140,7 @@ def main() -> None:
     for path in glob.glob(folder + "/*.key"):
         secrets.update(secret_values("key", read_text(path)))
     files = {
-        "journal.txt": journal(module, "--output=short-iso", "--lines=%d" % given["lines"]),
+        "journal.txt": journal(module, "--output=short-iso", "--lines=%d" % JOURNAL_LINES),
         "unit.txt": unit,
         "aether.toml": read_text(start["config"]),
         "environment.txt": environment,

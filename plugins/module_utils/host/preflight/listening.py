@@ -34,17 +34,16 @@ def question(me: str, port: str) -> bytes:
     return b" ".join((QUESTION, me.encode(), port.encode())).ljust(DATAGRAM)
 
 
-def listen(ports: Iterable[Data], seconds: float, askers: int) -> list[Data]:
+def listen(ports: Iterable[Data], seconds: float, askers: int) -> None:
     """Start a process that answers on ``ports``. ``askers``: number of hosts that will test them.
 
-    Returns [{name, error}] of ports that it cannot open, and marks them as used by another process.
+    Marks the ports that it cannot open as used by another process.
     """
-    errors, opened = [], []
+    opened = []
     for port in ports:
         try:
             opened.append(open_port(port))
-        except OSError as error:
-            errors.append({"name": port["name"], "error": os.strerror(error.errno or 0)})
+        except OSError:
             port["state"] = "other"
     if opened and os.fork() == 0:
         try:
@@ -56,7 +55,6 @@ def listen(ports: Iterable[Data], seconds: float, askers: int) -> list[Data]:
             _serve(opened, time.monotonic() + seconds, askers)
         finally:
             os._exit(0)  # without the module's clean-up
-    return errors
 
 
 def open_port(port: Mapping[str, Any]) -> socket.socket:

@@ -22,6 +22,8 @@ from .own_filter import ipv4_addresses, is_held_back, not_tested, unlisted_sourc
 Entry = Mapping[str, Any]
 # (state, name of the port) -> how _aether_reach_info tests it. The others are not tested: a running
 # node's gossip port answers nobody, and only clients use app-http.
+# "listener" sends a test packet to listening.py, and "connect" opens a TCP connection. "quic" sends
+# a reserved version of QUIC: a server answers with its versions, and keeps no connection.
 METHODS = {
     ("free", "cluster"): "listener",
     ("free", "gossip"): "listener",

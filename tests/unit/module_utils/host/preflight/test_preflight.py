@@ -429,7 +429,7 @@ def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(
 @pytest.mark.processes
 def test_a_listener_that_has_heard_everybody_ends_by_itself_and_the_next_look_waits_for_it(ports):
     first = look(ports, listen=20, askers=2)
-    assert (first["listen_errors"], {p["state"] for p in first["ports"]}) == ([], {"free"})
+    assert {p["state"] for p in first["ports"]} == {"free"}
     for me in ("n1", "n2"):
         assert probe(with_gossip(ports), me) == ["ok"] * 3
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as stranger:
@@ -478,7 +478,6 @@ def test_a_port_that_cannot_be_listened_on_is_named(ports):
     with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as bound:
         bound.bind(("0.0.0.0", ports[1]["port"]))  # held, and yet no listener that could be seen
         found = look(ports, listen=0.1)
-    assert [e["name"] for e in found["listen_errors"]] == ["management"]
     assert [p["name"] for p in found["ports"] if p["state"] == "other"] == ["management"]
 
 
