@@ -8,15 +8,12 @@ from __future__ import annotations
 
 import re
 import ssl
-from contextlib import suppress
-from pathlib import Path
 from typing import NoReturn
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
 from ..basics.option_names import named
 from . import minting
-from .conversions import conversion_of
 from .endpoints import Endpoint, EndpointTrouble
 from .routing import Way, connect_directly
 
@@ -95,7 +92,7 @@ def tls_context(
         try:
             context.load_cert_chain(client_cert, client_key or None, _refuse_passphrase)
         except OSError as error:
-            raise _unusable(error, client_cert=client_cert, client_key=client_key) from error
+            raise _unusable(error, "client_cert", "client_key") from error
     return context
 
 
@@ -108,7 +105,7 @@ def _trusting(ca_path: str | None) -> ssl.SSLContext:
     try:
         context = ssl.create_default_context(cafile=ca_path)
     except OSError as error:
-        raise _unusable(error, ca_path=ca_path) from error
+        raise _unusable(error, "ca_path") from error
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     context.verify_flags |= getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", 0)  # since Python 3.10
     return context
@@ -124,8 +121,8 @@ def _with_names(text: str) -> str:
     return text.format(**{option: named(option) for option in OPTIONS})
 
 
-def _unusable(error: OSError, **paths: str | None) -> AetherError:
-    options = " or ".join(map(named, paths))
+def _unusable(error: OSError, *names: str) -> AetherError:
+    options = " or ".join(map(named, names))
     reason = getattr(error, "reason", None) or ""
     if not isinstance(error, ssl.SSLError):
         problem = f"{options} cannot be read: {error.strerror}"
@@ -136,17 +133,8 @@ def _unusable(error: OSError, **paths: str | None) -> AetherError:
     elif "_TOO_" in reason:  # such as EE_KEY_TOO_SMALL
         problem = f"OpenSSL refuses {options} ({reason}). Get a stronger certificate"
     else:
-        problem = _not_pem(paths) or f"{options} lacks its certificate or key as complete PEM"
+        problem = f"{options} lacks its certificate or key as complete PEM"
     return AetherError("bad_input", f"The certificates cannot be used: {problem}.")
-
-
-def _not_pem(paths: dict[str, str | None]) -> str:
-    """Say how to convert the first file that has another format. ``paths``: by option."""
-    for option, path in paths.items():
-        with suppress(OSError):
-            if path and (advice := conversion_of(Path(path).read_bytes())):
-                return f"{named(option)} must be plain PEM. {advice.rstrip('.')}"
-    return ""
 
 
 def tls_trouble(
