@@ -24,3 +24,11 @@ attributes:
     support: none
     description: Has no differences to show.
 """
+
+    WRITES = r"""
+options:
+  allow_starting:
+    description: Make the change even while a member is still starting. That member may then come up out of sync.
+    type: bool
+    default: false
+"""

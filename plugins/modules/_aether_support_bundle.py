@@ -14,11 +14,6 @@ description:
   - Never fails because members or hosts do not answer. The playbook C(support_bundle) is the usual way to use it.
   - Values of inventory variables that are secret by their names, of C(aether_extra_env) and of C(aether_java_options) are replaced by C(********).
 options:
-  hosts:
-    description: What is known of the hosts. Leave it out, the inventory and M(pragmatica.aether._aether_host_info) tell it.
-    type: list
-    elements: dict
-    default: []
   remove:
     description: Ids of the members that a stopped playbook was to remove, so that the bundle says what is left to do.
     type: list
@@ -41,6 +36,7 @@ options:
     type: path
 extends_documentation_fragment:
   - pragmatica.aether.connection
+  - pragmatica.aether.hosts
   - pragmatica.aether.results
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

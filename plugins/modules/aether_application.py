@@ -25,10 +25,6 @@ options:
     description: Seconds that the migration may take.
     type: float
     default: 600.0
-attributes:
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 seealso:
   - module: pragmatica.aether.aether_deploy
     description: Deploy an application, and run its migrations.

@@ -33,10 +33,6 @@ options:
       content until they restart.
     type: bool
     default: false
-  allow_starting:
-    description: Allow the upload while a member is starting. That member may come up out of sync.
-    type: bool
-    default: false
   timeout:
     description: Seconds to wait until every member in sync shows an upload.
     type: float
@@ -53,6 +49,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

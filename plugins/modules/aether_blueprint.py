@@ -127,12 +127,6 @@ options:
     description: Allow more instances than there are nodes on duty. The task only waits for those that have room.
     type: bool
     default: false
-  allow_starting:
-    description: >-
-      Make the change even while a member is still starting. That member may then come up out of
-      sync.
-    type: bool
-    default: false
   rollback_on_failure:
     description:
       - Restore the previous count or blueprint if an instance fails, or if the task times out. The
@@ -167,6 +161,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

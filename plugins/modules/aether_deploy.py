@@ -108,12 +108,6 @@ options:
     description: Allow more instances than there are nodes on duty.
     type: bool
     default: false
-  allow_starting:
-    description: >-
-      Make the change even while a member is still starting. That member may then come up out of
-      sync.
-    type: bool
-    default: false
   allow:
     description:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
@@ -144,6 +138,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

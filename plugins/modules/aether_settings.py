@@ -34,12 +34,6 @@ options:
       - The task refuses this option, because Aether loses an override for one node when the node's
         process ends. Set C(aether_host_config) for that host instead.
     type: str
-  allow_starting:
-    description: >-
-      Make the change even while a member is still starting. That member may then come up out of
-      sync.
-    type: bool
-    default: false
   timeout:
     description: Seconds to wait until every member shows the change.
     type: float
@@ -56,6 +50,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -33,12 +33,6 @@ options:
     type: str
     choices: [present, absent]
     default: present
-  allow_starting:
-    description: >-
-      Make the change even while a member is still starting. That member may then come up out of
-      sync.
-    type: bool
-    default: false
   timeout:
     description: Seconds to wait until every member in sync shows the threshold.
     type: float
@@ -55,6 +49,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.writes
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
