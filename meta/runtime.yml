@@ -27,8 +27,6 @@ plugin_routing:
   modules:
     aether_database_info: &host
       action_plugin: pragmatica.aether._aether_host_info
-    _aether_adopt: *host
-    _aether_adopt_info: *host
     _aether_preflight_info: *host
     _aether_reach_info: *host
     _aether_support_info: *host
