@@ -188,7 +188,6 @@ class Client:
                 connect_timeout,
                 read_timeout,
                 use_proxy,
-                former_ports=former_ports,
                 cluster_secret=previous_cluster_secret,
             )
         self._accesses = Accesses(plain_members, can_verify, self._previous is not None)
@@ -334,26 +333,15 @@ class Client:
         def send(access: Access) -> Answer:
             client = self._previous if self._previous and access.has_previous_secret else self
             place = access.endpoint(endpoint)
-            return client._send_to_either_port(place, method, path, body, headers, most)
+            if former_port := self._former_ports.get(place.url.partition("://")[2]):
+                # First, because another program may have the new port. Without a connection nothing
+                # was sent, so a write may go to the other port, too.
+                with contextlib.suppress(NoConnection):
+                    former = at_port(place, former_port)
+                    return client._send(former, method, path, body, headers, most)
+            return client._send(place, method, path, body, headers, most)
 
         return self._accesses.send(endpoint, send)
-
-    def _send_to_either_port(
-        self,
-        endpoint: Endpoint,
-        method: str,
-        path: str,
-        body: Any,
-        headers: Mapping[str, str] | None,
-        most: int,
-    ) -> Answer:
-        if former_port := self._former_ports.get(endpoint.url.partition("://")[2]):
-            # First, because another program may have the new port. Without a connection nothing
-            # was sent, so a write may go to the other port, too.
-            with contextlib.suppress(NoConnection):
-                former = at_port(endpoint, former_port)
-                return self._send(former, method, path, body, headers, most)
-        return self._send(endpoint, method, path, body, headers, most)
 
     def _send(
         self,
