@@ -58,7 +58,7 @@ def unsupported_version(install_dir: str) -> str:
 
 def _busy_ports(given: Data, runs: bool) -> Iterator[int]:
     """Find the ports of the node and of its keeper that something else uses."""
-    ports = [] if runs else named_ports({**given, "cluster_protocol": "udp"})
+    ports = [] if runs else named_ports(given)
     if given["keeper"] and not is_own(UNIT % given["keeper_service_name"]):
         ports.append(Port(KEEPER, "tcp", given["keeper_port"]))
     for port in ports:
