@@ -16,7 +16,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import Batch
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import (
+    Batch,
+    End,
+    Planned,
+    Wanted,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.gates import Gates
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import RunEnd
@@ -83,10 +88,13 @@ def test_tasks_read_only_fields_that_a_step_has():
     [
         ("aether__host_plan", {field.name for field in fields(HostPlan)}),
         ("aether__batch", {field.name for field in fields(Batch)}),
+        ("aether__batch.end", {field.name for field in fields(End)}),
+        ("aether__batch.planned", {field.name for field in fields(Planned)}),
+        ("aether__own_play.wanted", {field.name for field in fields(Wanted)}),
         ("aether__run_end", {field.name for field in fields(RunEnd)}),
         ("aether__plan.plan", {"steps", *OF_PLAN} - {"before", "messages", "counts"}),
     ],
-    ids=["host_plan", "batch", "run_end", "plan"],
+    ids=["host_plan", "batch", "batch_end", "batch_planned", "batch_wanted", "run_end", "plan"],
 )
 def test_tasks_read_only_fields_that_a_plan_has(name, known):
     read = {field for _file, field in matches(rf"(?<![/\w.]){name}\.(?!yml)(\w+)", YAML)}

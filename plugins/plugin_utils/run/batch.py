@@ -26,6 +26,36 @@ APPLY = "apply"
 
 
 @dataclass(frozen=True)
+class Wanted:
+    """What the planner is asked for."""
+
+    change: str  # for apply, the inspection of the hosts decides
+    order: Sequence[str]  # the ids of the hosts that are left, if the plan has to follow them
+    differing: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Planned:
+    """What the plan means for the hosts."""
+
+    group: str
+    hosts: Sequence[str]  # those with a step first
+    idle_member: str  # the host's node, if it is in sync and has no step
+    has_step: bool
+
+
+@dataclass(frozen=True)
+class End:
+    """What follows the host's step."""
+
+    demand: Demand
+    checks_members: bool  # after the last step, aether_verify does that, and may repair one
+    is_last: bool  # this host ends the run, and unlocks
+    left_down: Sequence[str]  # the run ends before these members start: `when` may skip them
+    verifies: bool  # whether aether_verify ends the run
+
+
+@dataclass(frozen=True)
 class Batch:
     """Tasks read it as ``aether__batch``, and build it again when they know more."""
 
@@ -36,27 +66,14 @@ class Batch:
     lost: Sequence[str]  # they have failed, or are unreachable
     others: Sequence[str]  # the hosts that are not in this batch
     hosts_left: Sequence[str]  # from this batch on
-    order: Sequence[str]  # their ids, if the plan has to follow them
-    is_last: bool  # this host ends the run, and unlocks
     needs_plan: bool
     needs_preparation: bool
     settings: Mapping[str, str]  # a checksum of each, to compare two plays
     before: Demand  # what the previous host has left
-
-    # Once the hosts are inspected
-    change: str
-    differing: Sequence[str]
-    needs_nothing: bool  # an earlier host has planned, and this one is still in order
-
-    # Once the change is planned
-    planned_group: str
-    planned_hosts: Sequence[str]  # those with a step first
-    idle_member: str  # the host's node, if it is in sync and has no step
-    after: Demand
-    has_step: bool
-    checks_members: bool  # after the last step, aether_verify does that, and may repair one
-    left_down: Sequence[str]  # the run ends before these members start: `when` may skip them
-    verifies: bool  # whether aether_verify ends the run
+    wanted: Wanted
+    planned: Planned
+    end: End
+    needs_nothing: bool = False  # an earlier host has planned, and this one is still in order
 
 
 def build_batch(inventory: Inventory, rolls: bool) -> Batch:
@@ -75,19 +92,10 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
     # Like --limit, a new plan leaves out the hosts whose batches are over.
     hosts = [host for host in passed if due and host in run.plan.everyone] + hosts_left
     rescued = [host for host in passed if run.of(host).is_rolling]
-    later = hosts_left[1:]
-    is_last = not later or (not is_certain[later[0]] and _may_end_before(later, run, is_serial))
-    starts = [step.node for step in run.plan.steps if step.host in later and step.action == "join"]
-    left_down = starts if is_last else []
-    # Slices may need those members, and a failure now would keep the play from starting them.
-    verifies = is_last and not left_down and not run.plan.stays_stopped
     ids = {member["host"]: member["id"] for member in members_of(inventory.nodes)}
     node = ids.get(variables.host, "")
     requested = variables.get("aether_change") or APPLY
-    with_steps = [step.host for step in run.plan.steps]
-    stays = node in run.plan.before.baseline and node in run.plan.members
-    after = demand_after(run, later)
-    is_verified = verifies and variables.host in with_steps and requirement(run) == "complete"
+    order = [ids[host] for host in hosts_left if host in ids] if is_serial else []
     return Batch(
         requested=requested,
         is_serial=is_serial,
@@ -96,24 +104,38 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
         lost=[host for host in of_role if host not in active or host in rescued],
         others=[host for host in hosts if host in active and host not in batch],
         hosts_left=hosts_left,
-        order=[ids[host] for host in hosts_left if host in ids] if is_serial else [],
-        is_last=is_last,
         needs_plan=not (due and is_serial),
         needs_preparation=not (due and due.is_prepared),
         settings={} if is_serial else checksums(inventory.variables_of(variables.host)),
         before=_last_demand(passed, run).without(node),  # a new plan starts the own node
-        change=requested,
-        differing=[],
-        needs_nothing=False,
-        planned_group=f"{inventory.group}_planned",
-        planned_hosts=list(dict.fromkeys([*with_steps, *run.plan.everyone])),
-        idle_member=node if stays and variables.host not in with_steps else "",
-        after=after,
-        has_step=variables.host in with_steps,
-        checks_members=bool(after.healthy) and not is_verified,
-        left_down=left_down,
-        verifies=verifies,
+        wanted=Wanted(requested, order),
+        planned=_planned(run, inventory.group, node),
+        end=_end(run, hosts_left[1:], is_certain, is_serial),
     )
+
+
+def _planned(run: RunState, group: str, node: str) -> Planned:
+    with_steps = [step.host for step in run.plan.steps]
+    stays = node in run.plan.before.baseline and node in run.plan.members
+    return Planned(
+        group=f"{group}_planned",
+        hosts=list(dict.fromkeys([*with_steps, *run.plan.everyone])),
+        idle_member=node if stays and run.host not in with_steps else "",
+        has_step=run.host in with_steps,
+    )
+
+
+def _end(run: RunState, later: list[str], is_certain: dict[str, bool], is_serial: bool) -> End:
+    is_last = not later or (not is_certain[later[0]] and _may_end_before(later, run, is_serial))
+    starts = [step.node for step in run.plan.steps if step.host in later and step.action == "join"]
+    left_down = starts if is_last else []
+    # Slices may need those members, and a failure now would keep the play from starting them.
+    verifies = is_last and not left_down and not run.plan.stays_stopped
+    has_step = any(step.host == run.host for step in run.plan.steps)
+    is_verified = verifies and has_step and requirement(run) == "complete"
+    demand = demand_after(run, later)
+    checks_members = bool(demand.healthy) and not is_verified
+    return End(demand, checks_members, is_last, left_down, verifies)
 
 
 def _may_end_before(later: Sequence[str], run: RunState, is_serial: bool) -> bool:
@@ -132,7 +154,7 @@ def _last_demand(passed: Sequence[str], run: RunState) -> Demand:
     for host in reversed(passed):
         batch = run.of(host).finished_batch
         if batch.get("play") == play_keywords().id:
-            return Demand(**batch["after"])
+            return Demand(**batch["end"]["demand"])
     return Demand()
 
 
@@ -145,22 +167,19 @@ def compared(batch: Batch, inventory: Inventory) -> Batch:
     own = next(host for host in hosts if host.host == variables.host)
     step = RunState(inventory.hostvars, own.host).plan.step_of(own.host)
     drifted = differing(hosts)
-    was_running = step.action == "restart" if step else bool(batch.idle_member)
+    was_running = step.action == "restart" if step else bool(batch.planned.idle_member)
     has_stopped = was_running and not own.state.active
-    has_drifted = bool(batch.idle_member) and own.id in drifted
+    has_drifted = bool(batch.planned.idle_member) and own.id in drifted
     is_stale = (has_stopped or has_drifted) and not variables.get("ansible_check_mode")
-    return replace(
-        batch,
-        change=change_for(hosts, removes=bool(variables.get("aether_remove"))),
-        differing=drifted,
-        needs_plan=batch.needs_plan or is_stale,
-    )
+    change = change_for(hosts, removes=bool(variables.get("aether_remove")))
+    wanted = replace(batch.wanted, change=change, differing=drifted)
+    return replace(batch, wanted=wanted, needs_plan=batch.needs_plan or is_stale)
 
 
 def decided_early(batch: Batch, inventory: Inventory) -> Batch:
     """Find out whether the host needs nothing, if role aether_install has just inspected it."""
     results = HostResults(inventory.here.data)
-    if batch.needs_plan or not (batch.idle_member and results.is_just_inspected):
+    if batch.needs_plan or not (batch.planned.idle_member and results.is_just_inspected):
         return batch
     has_work = results.state.unfinished_step or compared(batch, inventory).needs_plan
     is_filtered = results.state.firewall.get("is_in_order")

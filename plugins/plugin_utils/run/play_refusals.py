@@ -163,5 +163,5 @@ def _needs_two_plays(batch: Batch, run: RunState, inventory: Inventory) -> str:
         f" order {order}. Use these two plays. Carry over the variables of your play to both, and"
         " its other roles to the second: a restart removes each setting that they lack."
     )
-    plays = TWO_PLAYS.format(group=inventory.group, planned_group=batch.planned_group)
+    plays = TWO_PLAYS.format(group=inventory.group, planned_group=batch.planned.group)
     return f"{with_code(message, 'unsafe_order')}\n{plays}"

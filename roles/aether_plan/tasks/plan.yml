@@ -19,8 +19,8 @@
 - name: Plan the change
   pragmatica.aether._aether_plan_info:
     change: "{{ aether__change }}"
-    differing: "{{ aether__own_play.differing | default([]) }}"
-    order: "{{ aether__own_play.order | default([]) }}"
+    differing: "{{ aether__own_play.wanted.differing | default([]) }}"
+    order: "{{ aether__own_play.wanted.order | default([]) }}"
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
     to_fence: "{{ ('fence' if ansible_check_mode else 'hand_over') in aether__host_plan.parts }}"

@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Also hosts without a step: the next play must have one that ends the run.
-- name: Add the hosts to the group {{ aether__batch.planned_group }}
+- name: Add the hosts to the group {{ aether__batch.planned.group }}
   ansible.builtin.add_host:
     name: "{{ aether__item }}"
-    groups: "{{ aether__batch.planned_group }}"
-  loop: "{{ aether__batch.planned_hosts }}"
+    groups: "{{ aether__batch.planned.group }}"
+  loop: "{{ aether__batch.planned.hosts }}"
   loop_control: {loop_var: aether__item}
   changed_when: false

@@ -8,7 +8,7 @@ aether__host_plan: "{{ aether__for_host.host_plan }}"
 aether__seconds_of_load: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
 # In a user's play, the Batch of plugins/plugin_utils/run/batch.py.
 aether__own_play: {}
-aether__change: "{{ aether__own_play.change | default(aether_change) }}"
+aether__change: "{{ aether__own_play.wanted.change | default(aether_change) }}"
 aether__group: "{{ aether_group | default('aether_nodes') }}"
 aether__members: "{{ hostvars | pragmatica.aether.members(groups[aether__group]) }}"
 aether__old_service: "{{ lookup(aether__read, 'aether_service_name', host=aether_old_host, default='aether') }}"

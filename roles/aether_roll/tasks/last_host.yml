@@ -7,7 +7,7 @@
     name: pragmatica.aether.aether_keeper
     tasks_from: all_batches.yml
   when:
-    - aether__batch.verifies
+    - aether__batch.end.verifies
     - not hostvars | pragmatica.aether._steps_left(group=aether_group | default('aether_nodes'))
 
 - name: Stop admitting the members that have left
@@ -22,21 +22,21 @@
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_verify
     rolespec_validate: false
-  when: aether__batch.verifies
+  when: aether__batch.end.verifies
 
 - name: Name the members that are still down
   ansible.builtin.debug:
     msg: >-
-      Warning: so far this run has left out {{ aether__batch.left_down | join(', ') }}, so the cluster
+      Warning: so far this run has left out {{ aether__batch.end.left_down | join(', ') }}, so the cluster
       is not complete, and its slices are not checked. A member starts if `when` lets the role run
       on its host.
-  when: aether__batch.left_down is truthy
+  when: aether__batch.end.left_down is truthy
 
 - name: Release the lock of a cluster that is stopped or not complete
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_lock
     tasks_from: free.yml
-  when: not aether__batch.verifies
+  when: not aether__batch.end.verifies
 
 # The play may have left out hosts without a step.
 - name: Note that the plan is carried out

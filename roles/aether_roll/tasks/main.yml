@@ -28,14 +28,14 @@
     - name: Check the members before your next tasks
       ansible.builtin.import_tasks: healthy.yml
       vars:
-        aether__demand: "{{ aether__batch.after }}"
-      when: aether__batch.checks_members and not ansible_check_mode
+        aether__demand: "{{ aether__batch.end.demand }}"
+      when: aether__batch.end.checks_members and not ansible_check_mode
 
     - name: End the run on the last host
       ansible.builtin.include_tasks: last_host.yml
       vars:
         aether__other_batches: "{{ aether__plan.plan.everyone | reject('eq', inventory_hostname) | list }}"
-      when: aether__batch.is_last
+      when: aether__batch.end.is_last
 
     - name: Note that the host is done
       ansible.builtin.set_fact:

@@ -25,7 +25,7 @@
 
 - name: Carry out the host's step
   ansible.builtin.include_tasks: step.yml
-  when: aether__batch.has_step
+  when: aether__batch.planned.has_step
 
 - name: Find out what the host's step has left
   pragmatica.aether._aether_batch:

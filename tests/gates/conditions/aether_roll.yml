@@ -25,22 +25,22 @@ roles/aether_roll/tasks/healthy.yml:
 roles/aether_roll/tasks/last_host.yml:
   Keep the cluster's state on the hosts:
     runs:
-      aether__batch.verifies: true
+      aether__batch.end.verifies: true
       hostvars.n1.aether__plan.plan: {at: 1, everyone: [n1], steps: [{host: n1}]}
       hostvars.n1.groups: {aether_nodes: [n1]}
       hostvars.n1.group_names: [aether_nodes]
     skips:
-      - aether__batch.verifies: false
+      - aether__batch.end.verifies: false
       - hostvars.n1.aether__left: {members: [n1]}
   Verify the cluster, and release its lock:
-    runs: {aether__batch.verifies: true}
-    skips: {aether__batch.verifies: false}
+    runs: {aether__batch.end.verifies: true}
+    skips: {aether__batch.end.verifies: false}
   Name the members that are still down:
-    runs: {aether__batch.left_down: [n3]}
-    skips: {aether__batch.left_down: []}
+    runs: {aether__batch.end.left_down: [n3]}
+    skips: {aether__batch.end.left_down: []}
   Release the lock of a cluster that is stopped or not complete:
-    runs: {aether__batch.verifies: false}
-    skips: {aether__batch.verifies: true}
+    runs: {aether__batch.end.verifies: false}
+    skips: {aether__batch.end.verifies: true}
 
 roles/aether_roll/tasks/main.yml:
   Roll the member:
@@ -49,13 +49,13 @@ roles/aether_roll/tasks/main.yml:
     runs: {aether__batch.needs_nothing: false}
     skips: {aether__batch.needs_nothing: true}
   Check the members before your next tasks:
-    runs: {aether__batch.checks_members: true}
+    runs: {aether__batch.end.checks_members: true}
     skips:
-      - aether__batch.checks_members: false
+      - aether__batch.end.checks_members: false
       - ansible_check_mode: true
   End the run on the last host:
-    runs: {aether__batch.is_last: true}
-    skips: {aether__batch.is_last: false}
+    runs: {aether__batch.end.is_last: true}
+    skips: {aether__batch.end.is_last: false}
   Release the cluster's lock after a failure:
     runs: {aether__is_rolling: true}
     skips: {aether__is_rolling: null}
@@ -70,8 +70,8 @@ roles/aether_roll/tasks/plan_and_change.yml:
     runs: {aether__batch.needs_preparation: true}
     skips: {aether__batch.needs_preparation: false}
   Carry out the host's step:
-    runs: {aether__batch.has_step: true}
-    skips: {aether__batch.has_step: false}
+    runs: {aether__batch.planned.has_step: true}
+    skips: {aether__batch.planned.has_step: false}
 
 roles/aether_roll/tasks/reboot.yml:
   Note that the maintenance has succeeded:

@@ -40,7 +40,7 @@ def test_n2_ends_the_run_if_n3_may_be_skipped(monkeypatch, plan, is_n3_certain, 
     hostvars = {name: {"aether__plan": result} for name in THREE}
     task = {"inventory_hostname": "n2", "hostvars": hostvars, "groups": {"aether_nodes": THREE}}
     task.update(ansible_play_hosts_all=THREE, ansible_play_hosts=THREE, ansible_play_batch=["n2"])
-    built = batch.build_batch(Inventory(task), rolls=True)
+    built = batch.build_batch(Inventory(task), rolls=True).end
     assert built.is_last == (end != "continues")
     assert built.verifies == (end == "verifies")
     assert built.left_down == (["n3"] if end == "warns" else [])
