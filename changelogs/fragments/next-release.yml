@@ -8,3 +8,5 @@ minor_changes:
     to a wrong API key, its validation of blueprints, and its exit codes 70 and 75.
   - The line ``version`` of a blueprint is no longer sent. The Maven plugin of Aether 1.0.0-rc4 writes
     it, no node reads it, and the next release refuses it.
+  - An ``upgrade`` from Aether 1.0.0-rc4 to a later version is refused while ``[backup]`` is enabled,
+    because the next release cannot read that backup.

@@ -64,6 +64,7 @@ class Settings:
     keeps_states: bool = True  # aether_keeper; without it, saved states are only leftovers
     keeper_port: int = 0
     has_hooks: bool = False
+    has_own_backup: bool = False  # the section [backup] is enabled
     runs_tasks_first: bool = False  # the user's tasks may change the host before its node starts
     accepted: Sequence[str] = ()  # aether_preflight_accept
     maintenance: str | None = None  # what rolling_reboot does here

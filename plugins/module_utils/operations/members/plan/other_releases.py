@@ -19,6 +19,11 @@ LATER = (
     "Aether %s is later than the versions that this collection knows, and is operated like"
     " 1.0.0-rc4. The playbook rehearse shows whether it does what the playbooks rely on."
 )
+UNREADABLE_BACKUP = (
+    "Aether %s cannot read the [backup] of 1.0.0-rc4, and the new cluster would accept no change."
+    " Remove the section backup from aether_config for this run. Add it again afterwards, with a"
+    " new path and a new remote."
+)
 
 
 def april_builds(hosts: Sequence[Host]) -> list[Finding]:
@@ -56,6 +61,18 @@ def other_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding
             if data and not sentences.get(node):
                 sentences[node] = refusal(verb, Release(**data))
     return [about(node, "release", text, node=node) for node, text in sentences.items() if text]
+
+
+def unreadable_backups(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
+    """Refuse to take a cluster with Aether's own backup from 1.0.0-rc4 to a later release."""
+    _running, starting = _releases(hosts, steps)
+    for host in hosts:
+        present, wanted = host.state.current_jar, starting.get(host.id)
+        if host.settings.has_own_backup and present and wanted:
+            release = Release(**wanted)
+            if release.is_later and not Release(**present).is_later:
+                return [Finding("release", UNREADABLE_BACKUP % release.name)]
+    return []
 
 
 def _releases(hosts: Sequence[Host], steps: Sequence[Step]) -> tuple[Data, Data]:

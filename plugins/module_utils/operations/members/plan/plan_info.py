@@ -43,7 +43,7 @@ from .lost_data import data_lost_by
 from .new_access import changes_for_clients
 from .old_member import after_its_stop, its_stop
 from .ordering import find_order
-from .other_releases import april_builds, later_releases, other_releases
+from .other_releases import april_builds, later_releases, other_releases, unreadable_backups
 from .plan_checks import interrupted, obstacles, overloaded_by, too_busy
 from .planned_counts import planned_counts
 from .previous_build import previous_release, rollback_notes
@@ -98,6 +98,7 @@ def run(params: Options, session: Session) -> Data:
     loss = data_lost_by(session, look, order, hosts, params["allow_data_loss"])
     refusals = [
         *other_releases(hosts, steps),
+        *unreadable_backups(hosts, steps),
         *drifted.refusals,
         *counts.ruled.refusals,
         *member_refusals(session, look, want, hosts, order, ordered.refusals),
