@@ -6,17 +6,13 @@
 
 from __future__ import annotations
 
-from contextvars import copy_context
 from typing import Any
 
-from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.host.system.threads import ask_at_once
-from ..plugin_utils.ansible_compat.connections import variables_to_connect
-from ..plugin_utils.ansible_compat.remote_host import other_host
 from ..plugin_utils.hosts import admission
+from ..plugin_utils.hosts.member_hosts import run_at_once
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import value_of
 from ..plugin_utils.report.failure_reasons import reason
@@ -40,7 +36,10 @@ class ActionModule(ActionBase):
         visits = PHASES[self._task.args["phase"]](inventory, run)
         if self._task.check_mode:
             return {"changed": bool(visits)}
-        results = self._visit(inventory, visits)
+        for host, options in visits.items():
+            options["install_dir"] = value_of("aether_install_dir", inventory.variables_of(host))
+        module = "pragmatica.aether._aether_admission"
+        results = run_at_once(self, inventory, module, visits, PATIENCE)
         changed = any(result.get("changed") for result in results.values())
         errors = [
             f"{host}: {' '.join(reason(result))}"
@@ -50,22 +49,3 @@ class ActionModule(ActionBase):
         if errors:
             return {"changed": changed, "failed": True, "msg": "\n".join(errors)}
         return {"changed": changed}
-
-    def _visit(self, inventory: Inventory, visits: dict[str, Data]) -> dict[str, Data]:
-        """Visit the hosts at the same time. Only this thread may read variables."""
-        remotes = {}
-        for host, options in visits.items():
-            options["install_dir"] = value_of("aether_install_dir", inventory.variables_of(host))
-            remotes[host] = other_host(self, variables_to_connect(self, inventory, host))
-        of_task = copy_context()
-
-        def run_module(host: str) -> Data:
-            module = "pragmatica.aether._aether_admission"
-            try:
-                return of_task.copy().run(remotes[host].run, module, visits[host])
-            except AnsibleError as error:
-                return {"failed": True, "msg": " ".join(str(error).split())}
-
-        silent = {"failed": True, "msg": "the host does not answer."}
-        results = ask_at_once(run_module, list(visits), PATIENCE)
-        return {host: result or silent for host, result in zip(visits, results)}

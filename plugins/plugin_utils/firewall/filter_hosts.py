@@ -9,22 +9,18 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from contextlib import suppress
-from contextvars import copy_context
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from ansible import constants as C
-from ansible.errors import AnsibleError
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.files import read_json, replacing
 from ...module_utils.host.firewall.admission import Admission
 from ...module_utils.host.firewall.state import FilterState
-from ...module_utils.host.system.threads import ask_at_once
-from ..ansible_compat.connections import variables_to_connect
-from ..ansible_compat.remote_host import RemoteHost, other_host
+from ..hosts.member_hosts import run_at_once
 from ..inventory.cluster import Inventory
 from ..inventory.variables import value_of
 from ..plain import plain
@@ -72,33 +68,18 @@ class FilterHosts:
 
     def visit(self, requests: Mapping[str, Request], as_root: bool = True) -> Visits:
         """Visit these hosts at the same time, and note what each has afterwards."""
-        # Only this thread may read variables.
-        remotes = {host: self._connect(host, as_root) for host in requests}
         options = {host: self._options(host, request) for host, request in requests.items()}
-        of_task = copy_context()
-
-        def run_module(host: str) -> Data:
-            try:
-                module = "pragmatica.aether._aether_filter"
-                return of_task.copy().run(remotes[host].run, module, options[host])
-            except AnsibleError as error:
-                return {"failed": True, "msg": " ".join(str(error).split())}
-
+        module = "pragmatica.aether._aether_filter"
+        results = run_at_once(self._action, self._inventory, module, options, PATIENCE, as_root)
         visits = Visits({}, {})
-        for host, result in zip(requests, ask_at_once(run_module, list(requests), PATIENCE)):
-            if result is None:
-                visits.errors[host] = "the host does not answer"
-            elif result.get("failed"):
+        for host, result in results.items():
+            if result.get("failed"):
                 visits.errors[host] = " ".join(reason(result)).rstrip(".")
             else:
                 visits.results[host] = plain(result)
                 with suppress(OSError), replacing(_note_of(host), durable=False) as file:
                     file.write(json.dumps(visits.results[host]["firewall"]).encode())
         return visits
-
-    def _connect(self, host: str, as_root: bool) -> RemoteHost:
-        variables = variables_to_connect(self._action, self._inventory, host)
-        return other_host(self._action, variables, as_root)
 
     def _options(self, host: str, request: Request) -> Data:
         service = value_of("aether_service_name", self._inventory.variables_of(host))
