@@ -6,11 +6,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from ansible.plugins.action import ActionBase
-
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.hosts import admission
 from ..plugin_utils.hosts.member_hosts import run_at_once
 from ..plugin_utils.inventory.cluster import Inventory
@@ -23,14 +20,9 @@ PHASES = {"before_steps": admission.before_steps, "at_end": admission.at_end}
 PATIENCE = 120.0  # seconds for one visit
 
 
-class ActionModule(ActionBase):
-    _requires_connection = False
-
+class ActionModule(DecidingAction):
     @part_of_run()
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        super().run(tmp, task_vars)
-        inventory = Inventory(task_vars, self._templar.template)
-        run = RunState(inventory.hostvars, inventory.here.host)
+    def decide(self, inventory: Inventory, run: RunState) -> Data:
         if not run.is_planned:
             return {"changed": False}
         visits = PHASES[self._task.args["phase"]](inventory, run)

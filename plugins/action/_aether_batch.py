@@ -7,13 +7,10 @@
 from __future__ import annotations
 
 from dataclasses import asdict
-from typing import Any
-
-from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.plain import plain
 from ..plugin_utils.run.batch import APPLY, build_batch, compared, decided_early
 from ..plugin_utils.run.play_refusals import (
     wrong_hosts,
@@ -22,6 +19,7 @@ from ..plugin_utils.run.play_refusals import (
     wrong_start,
     wrong_step,
 )
+from ..plugin_utils.run_state import RunState
 
 OPTIONS = {
     "rolls": {"type": "bool", "default": False},
@@ -29,13 +27,9 @@ OPTIONS = {
 }
 
 
-class ActionModule(ActionBase):
-    _requires_connection = False
-
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        super().run(tmp, task_vars)
+class ActionModule(DecidingAction):
+    def decide(self, inventory: Inventory, run: RunState) -> Data:
         options = self.validate_argument_spec(OPTIONS)[1]
-        inventory = Inventory(task_vars, self._templar.template)
         batch = build_batch(inventory, options["rolls"])
         refusal = ""
         if options["check"] == "hosts":
@@ -54,6 +48,4 @@ class ActionModule(ActionBase):
             refusal = wrong_play(batch, inventory)
         elif options["check"] == "play" and batch.requested == APPLY:
             refusal = wrong_hosts(batch, inventory)
-        if refusal:
-            return {"changed": False, "failed": True, "msg": refusal}
-        return {"changed": False, **plain(asdict(batch))}
+        return {"failed": True, "msg": refusal} if refusal else asdict(batch)

@@ -6,15 +6,11 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from ansible.plugins.action import ActionBase
-
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.run_operation import failure
+from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.hosts.identity_gate import failure_of_inspections
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.plain import plain
 from ..plugin_utils.run import state_choice
 from ..plugin_utils.run_state import RunState
 
@@ -26,18 +22,12 @@ MOMENTS = {
 }
 
 
-class ActionModule(ActionBase):
-    _requires_connection = False
-
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        super().run(tmp, task_vars)
-        inventory = Inventory(task_vars, self._templar.template)
-        run = RunState(inventory.hostvars, inventory.here.host)
+class ActionModule(DecidingAction):
+    def decide(self, inventory: Inventory, run: RunState) -> Data:
         choose = MOMENTS[self._task.args["moment"]]
         if choose is state_choice.on_request and (refused := failure_of_inspections(inventory)):
             return refused
         try:
-            choice = choose(state_choice.host_states(inventory), run, inventory.here)
+            return choose(state_choice.host_states(inventory), run, inventory.here)
         except AetherError as error:
             return {**failure(error), "failed": True}
-        return {"changed": False, **plain(choice)}

@@ -7,29 +7,21 @@
 from __future__ import annotations
 
 from dataclasses import asdict, replace
-from typing import Any
-
-from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.plain import plain
 from ..plugin_utils.report.rollback_command import rollback_lines
 from ..plugin_utils.run.run_end import build_run_end
 from ..plugin_utils.run.state_choice import NO_LOSS, host_states, lost_states
 from ..plugin_utils.run_state import RunState
 
 
-class ActionModule(ActionBase):
-    _requires_connection = False
-
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        super().run(tmp, task_vars)
-        inventory = Inventory(task_vars, self._templar.template)
-        run = RunState(inventory.hostvars, inventory.here.host)
+class ActionModule(DecidingAction):
+    def decide(self, inventory: Inventory, run: RunState) -> Data:
         lost = NO_LOSS
         if run.own.status:
             lost = lost_states(host_states(inventory), run, inventory.here)
         run_end = build_run_end(run, inventory.here, lost)
         lines = [*run_end.closing_lines, *rollback_lines(run.plan, inventory)]
-        return {"changed": False, "run_end": plain(asdict(replace(run_end, closing_lines=lines)))}
+        return {"run_end": asdict(replace(run_end, closing_lines=lines))}

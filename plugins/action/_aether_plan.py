@@ -7,23 +7,17 @@
 from __future__ import annotations
 
 from dataclasses import asdict
-from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.plain import plain
 from ..plugin_utils.run.host_plan import build_host_plan
+from ..plugin_utils.run_state import RunState
 
 
-class ActionModule(ActionBase):
-    _requires_connection = False
-
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        super().run(tmp, task_vars)
-        inventory = Inventory(task_vars, self._templar.template)
+class ActionModule(DecidingAction):
+    def decide(self, inventory: Inventory, run: RunState) -> Data:
         reaches_old_host = boolean(self._task.args.get("reaches_old_host", False))
-        host_plan = build_host_plan(inventory, reaches_old_host)
-        return {"changed": False, "host_plan": plain(asdict(host_plan))}
+        return {"host_plan": asdict(build_host_plan(inventory, reaches_old_host))}

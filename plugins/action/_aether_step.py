@@ -6,18 +6,15 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.cluster.members.member_step import MemberStep
 from ..module_utils.cluster.members.plan import Step
+from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import Variables
-from ..plugin_utils.plain import plain
 from ..plugin_utils.report.terminal import fitted
 from ..plugin_utils.run.build_step import (
     build_rest_of_step,
@@ -28,13 +25,8 @@ from ..plugin_utils.run.steps_left import steps_left
 from ..plugin_utils.run_state import RunState
 
 
-class ActionModule(ActionBase):
-    _requires_connection = False
-
-    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
-        super().run(tmp, task_vars)
-        inventory = Inventory(task_vars, self._templar.template)
-        run = RunState(inventory.hostvars, inventory.here.host)
+class ActionModule(DecidingAction):
+    def decide(self, inventory: Inventory, run: RunState) -> Data:
         if self._task.args.get("unfinished"):
             step = self._unfinished_step(run, inventory.here)
         elif run.own.planned_on:
@@ -42,7 +34,7 @@ class ActionModule(ActionBase):
             self._say(f"Stopping {step.planned.node} on its old host {run.host}")
         else:
             step = self._planned_step(run, inventory.here)
-        return {"changed": False, "step": plain(step.as_data()) if step else {}}
+        return {"step": step.as_data() if step else {}}
 
     def _planned_step(self, run: RunState, variables: Variables) -> MemberStep:
         planned = run.plan.step_of(run.host, int(variables.get("aether_play", 1)))
