@@ -22,7 +22,6 @@ from ..module_utils.host.config.configuration import past_limits
 from ..module_utils.operations.members.plan.steps import UPGRADES
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
-from ..plugin_utils.core_version import too_old
 from ..plugin_utils.hosts.inventory_jar import refusal_of_april, refusal_of_change
 from ..plugin_utils.hosts.shared_values import refusal_of_differences
 from ..plugin_utils.inventory import ignored_input as check
@@ -68,7 +67,7 @@ class ActionModule(ActionBase):
         tags = (self._variables.get(name) or () for name in names)
         playbooks = context.CLIARGS.get("args", ())
         only_command = boolean(self._task.args.get("only_command") or False)
-        unsupported = too_old() or lacking(self, self._variables.get("hostvars"))
+        unsupported = lacking(self, self._variables.get("hostvars"))
         if unsupported:
             yield unsupported
         elif check.leaves_out_everything(self._task.tags, *tags):

@@ -20,7 +20,6 @@ from ..plugin_utils.ansible_compat.running_task import running_task
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import raw_variables
 from ..plugin_utils.ansible_compat.workers import load_for_workers
-from ..plugin_utils.core_version import too_old
 from ..plugin_utils.hosts.inventory_jar import jar_of, refusal_of_april
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
@@ -47,7 +46,7 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        unsupported = too_old() or lacking(self, task_vars["hostvars"])
+        unsupported = lacking(self, task_vars["hostvars"])
         running = running_task()
         if unsupported or running is None:
             raise AnsibleActionFail(unsupported)

@@ -16,7 +16,6 @@ from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.operations.via_leader import refused
 from ..module_utils.run_operation import failure
 from ..plugin_utils.ansible_compat.support import lacking
-from ..plugin_utils.core_version import too_old
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.switchover.groups import Groups
 from ..plugin_utils.switchover.planning import Planner
@@ -26,7 +25,7 @@ from ..plugin_utils.switchover.running import Run
 class ActionModule(ActionBase):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        unsupported = too_old() or lacking(self, task_vars.get("hostvars"))
+        unsupported = lacking(self, task_vars.get("hostvars"))
         if unsupported:
             return {"failed": True, "msg": unsupported}
         step = STEPS[self._task.args["step"]]

@@ -52,7 +52,6 @@ from .ansible_compat.connections import (
 from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
-from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
 from .hosts.former_ports import former_ports, plain_members
 from .hosts.member_hosts import host_of_member
@@ -112,7 +111,7 @@ class OperationAction(ActionBase):
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         result: Data = super().run(tmp, task_vars)
-        unsupported = too_old() or lacking(self, (task_vars or {}).get("hostvars"))
+        unsupported = lacking(self, (task_vars or {}).get("hostvars"))
         if unsupported:
             raise AnsibleActionFail(unsupported)
         module, task_vars = module_of(self._task), task_vars or {}

@@ -2,10 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Does this ansible-core have the private parts that this folder uses?"""
+"""Refuses an ansible-core that is too old, or lacks the private parts that this folder uses.
+
+Of an old one, Ansible itself only warns, and goes on.
+"""
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterable
 from operator import attrgetter
 from pkgutil import resolve_name
@@ -19,6 +23,7 @@ from ansible.release import __version__
 from ...module_utils.basics.errors import with_code
 from ...module_utils.basics.names import version_of
 
+OLDEST = (2, 18)  # requires_ansible in meta/runtime.yml
 NEWEST_TESTED = "2.22"
 TASK_CONTEXT = "ansible._internal._task:TaskContext"
 IN_CLASSES = {
@@ -73,8 +78,24 @@ IN_WORKER = (
 )
 
 
+def too_old(version: str = __version__) -> str:
+    """The sentence for the user. Empty if the version is supported."""
+    if tuple(int(part) for part in version.split(".")[:2]) >= OLDEST:
+        return ""
+    text = (
+        "This is ansible-core %s, and the collection pragmatica.aether needs %d.%d or newer. No"
+        " changes were made. Install it into a virtual environment: python3 -m venv ~/aether &&"
+        " ~/aether/bin/pip install ansible-core"
+    )
+    if sys.version_info < (3, 11):
+        text += ". It needs Python 3.11 or newer"
+    return with_code(text % (version, *OLDEST), "old_ansible")
+
+
 def lacking(action: Any = None, hostvars: Any = None) -> str:
     """The refusal for the user, or empty. ``action``, ``hostvars``: those of a running task."""
+    if refusal := too_old():
+        return refusal
     owners = [(_imported(path), names) for path, names in IN_CLASSES.items()]
     owners.append((ArgumentSpecValidator({}).validate({}), ("_no_log_values",)))
     owners += [(Role(), IN_ROLE), (IncludeRole(), ("_role_name",))]

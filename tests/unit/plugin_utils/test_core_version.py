@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.core_version import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.support import (
     OLDEST,
     too_old,
 )
