@@ -11,7 +11,7 @@ from dataclasses import asdict, replace
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.deciding_action import DecidingAction
 from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.report.rollback_command import rollback_lines
+from ..plugin_utils.report.closing_notes import rollback_lines
 from ..plugin_utils.run.run_end import build_run_end
 from ..plugin_utils.run.state_choice import NO_LOSS, host_states, lost_states
 from ..plugin_utils.run_state import RunState

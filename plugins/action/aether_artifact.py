@@ -11,16 +11,12 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.run_operation import failure
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
-from ..plugin_utils.hosts.disks import HostDisks, disks_behind
 from ..plugin_utils.hosts.jar_transfer import CarriedJars
-from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.inventory.variables import as_list
 from ..plugin_utils.operation_action import OperationAction
 
 
 class ActionModule(OperationAction):
-    def disks_with_endpoints(self, arguments: Data, inventory: Inventory) -> HostDisks | None:
-        return disks_behind(self, inventory, as_list(arguments["endpoints"]))
+    needs_disks = True
 
     def run_on_host(self, host: RemoteHost, arguments: Data) -> Data:
         outcome = super().run_on_host(host, arguments)

@@ -6,13 +6,8 @@
 
 from __future__ import annotations
 
-from ..module_utils.basics.errors import Data
-from ..plugin_utils.hosts.disks import HostDisks, disks_behind
-from ..plugin_utils.inventory.cluster import Inventory
-from ..plugin_utils.inventory.variables import as_list
 from ..plugin_utils.operation_action import OperationAction
 
 
 class ActionModule(OperationAction):
-    def disks_with_endpoints(self, arguments: Data, inventory: Inventory) -> HostDisks | None:
-        return disks_behind(self, inventory, as_list(arguments["endpoints"]))
+    needs_disks = True

@@ -52,7 +52,7 @@ from .ansible_compat.connections import (
 from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
-from .hosts.disks import HostDisks, fetch_file
+from .hosts.disks import HostDisks, disks_behind, fetch_file
 from .hosts.former_ports import former_ports, plain_members
 from .hosts.member_hosts import host_of_member
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
@@ -74,6 +74,7 @@ class OperationAction(ActionBase):
 
     _supports_async = True
     _stands_in = False
+    needs_disks = False  # also with the option ``endpoints``
     disks: HostDisks | None = None
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
@@ -82,7 +83,9 @@ class OperationAction(ActionBase):
 
     def disks_with_endpoints(self, arguments: Data, inventory: Inventory) -> HostDisks | None:
         """Return the hosts' disks if the operation needs them although it has ``endpoints``."""
-        return None
+        if not self.needs_disks:
+            return None
+        return disks_behind(self, inventory, as_list(arguments["endpoints"]))
 
     def files_to_read(self, arguments: Data) -> list[str]:
         """List the files that the operation reads where it runs."""

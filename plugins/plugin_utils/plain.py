@@ -9,6 +9,7 @@ Newer cores have tagged texts and lazy containers. Before 2.19, a text of ``!vau
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 
@@ -28,3 +29,12 @@ def plain(value: Any) -> Any:
     if hasattr(value, "__iter__") and not hasattr(value, "casefold"):
         return [plain(entry) for entry in value]
     return str(value)
+
+
+def texts_in(value: Any) -> Iterator[str]:
+    """Yield the strings in a value, also in lists and dictionaries. Nothing is decrypted."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, (dict, list)):
+        for entry in value.values() if isinstance(value, dict) else value:
+            yield from texts_in(entry)

@@ -14,6 +14,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.template import Templar
 
+from ..plain import texts_in
 from .running_task import RunningTask, running_task
 
 OWN_CONDITION = re.compile(r"\baether__")
@@ -103,16 +104,8 @@ def _names_in(condition: str, variables: Mapping[str, Any]) -> set[str]:
         for name in set(re.findall(r"\w+", texts.pop())) - names:
             names.add(name)
             if name not in ("groups", "hostvars", "vars"):
-                texts.extend(_templates_in(variables.get(name)))
+                texts += [t for t in texts_in(variables.get(name)) if "{{" in t or "{%" in t]
     return names
-
-
-def _templates_in(value: object) -> Iterator[str]:
-    if isinstance(value, str) and ("{{" in value or "{%" in value):
-        yield value
-    elif isinstance(value, (dict, list)):
-        for part in value.values() if isinstance(value, dict) else value:
-            yield from _templates_in(part)
 
 
 def _conditions(running: RunningTask) -> Iterator[str]:

@@ -24,6 +24,7 @@ from ...module_utils.basics.errors import with_code
 from ...module_utils.basics.names import LOOPBACK
 from ..ansible_compat.connections import LOCAL
 from ..ansible_compat.variables import raw_variables
+from ..plain import texts_in
 from . import ignored_input as check
 from .cluster import Inventory, member_of
 from .play_variables import OF_CLUSTER, OF_MEMBERS, plays_for, wishes_of
@@ -163,7 +164,7 @@ class Command:
     def _templates(self) -> str:
         files = [Path(name) for name in self.playbooks if os.path.isfile(name)]
         of_hosts = (raw_variables(self.inventory.hostvars, host) for host in self.hosts)
-        texts = [text for variables in of_hosts for text in check.texts_in(variables)]
+        texts = [text for variables in of_hosts for text in texts_in(variables)]
         return "\n".join([*texts, *(file.read_text(encoding="utf-8") for file in files)])
 
     def _on_some_hosts(self) -> Iterator[str]:

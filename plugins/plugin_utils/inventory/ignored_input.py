@@ -11,7 +11,6 @@ import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
 import yaml
 
@@ -48,15 +47,6 @@ def typing_errors(names: Iterable[str], known: Collection[str]) -> list[tuple[st
         if re.match("aether_[^_]", usual):
             errors += [(name, meant) for meant in difflib.get_close_matches(usual, known, 1, ALIKE)]
     return errors
-
-
-def texts_in(value: Any) -> Iterator[str]:
-    """Those in lists and dictionaries. Nothing is decrypted."""
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, (dict, list)):
-        for entry in value.values() if isinstance(value, dict) else value:
-            yield from texts_in(entry)
 
 
 def leaves_out_everything(own: Collection[str], run: Sequence[str], skip: Sequence[str]) -> bool:

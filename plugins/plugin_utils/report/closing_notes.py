@@ -14,8 +14,9 @@ from ...module_utils.api.redaction import without_query
 from ...module_utils.cluster.members.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
 from ...module_utils.operations.step_log import StepLog
+from ..inventory.cluster import Inventory
 from ..inventory.variables import HostVariables, Variables, as_list
-from ..run_state import RunState
+from ..run_state import RegisteredPlan, RunState
 
 DONE = {"restart": "restarted", "join": "started", "form": "started", "stop": "stopped"}
 MAY_RETURN = (
@@ -153,3 +154,15 @@ def closing_notes(run: RunState, variables: Variables) -> list[str]:
     dead = [MAY_RETURN % node for node in _left_while_down(run, variables)]
     path = variables.get("aether_check_path") or ""
     return [*failed_probes(probes, path), *idle, *dead, *inventory]
+
+
+def rollback_lines(plan: RegisteredPlan, inventory: Inventory) -> list[str]:
+    """Name the command that rolls an upgrade back. Empty if the run has not changed the build."""
+    release = plan.before.previous_release
+    if not release or inventory.variable("ansible_check_mode"):
+        return []
+    playbook = f"pragmatica.aether.{'full_restart' if plan.anew else 'upgrade'}"
+    return [
+        "To roll this upgrade back, run this with your other options:",
+        f"  {inventory.command()} {playbook} -e aether_release={release}",
+    ]
