@@ -21,6 +21,7 @@
     - name: Start a scratch node with the new release and configuration
       pragmatica.aether._aether_scratch:
         step: "{{ aether__step }}"
+        state_path: "{{ aether__seen.path if aether__plan.plan.save else '' }}"
       register: aether__tried
       ignore_errors: "{{ not aether__plan.plan.save }}"
       when: aether__step | length > 0 and aether__has_state and aether_scratch_node | default(true) | bool

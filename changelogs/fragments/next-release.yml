@@ -10,3 +10,5 @@ minor_changes:
     it, no node reads it, and the next release refuses it.
   - An ``upgrade`` from Aether 1.0.0-rc4 to a later version is refused while ``[backup]`` is enabled,
     because the next release cannot read that backup.
+  - Before any node stops, ``upgrade`` asks the new JAR whether it accepts the blueprints and the
+    streams that the slices declare. ``aether_scratch_node=false`` skips this, too.

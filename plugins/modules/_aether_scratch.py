@@ -20,6 +20,11 @@ options:
     description: A step of a plan of M(pragmatica.aether._aether_plan_info) that starts a node, from
       filter P(pragmatica.aether._results_of#filter). Its JAR must be on the host.
     type: dict
+  state_path:
+    description: A saved state on the controller. If O(step) starts the first node with another
+      JAR, the task also fails unless that JAR accepts the state's blueprints and streams.
+    type: str
+    default: ""
   node:
     description: The node in JSON, as C(Node) in C(module_utils/host/scratch.py) describes it.
     type: str
@@ -56,7 +61,7 @@ SPARE = 60.0  # seconds beyond the timeout, after which systemd ends the node by
 
 ARGUMENT_SPEC = {
     "node": {"type": "str", "no_log": True},
-    **options(step=dict, service="aether", timeout=60.0),
+    **options(step=dict, state_path="", service="aether", timeout=60.0),
 }
 
 
