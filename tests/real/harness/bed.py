@@ -16,6 +16,7 @@ from pathlib import Path
 from hosts import Pool
 
 ROOT = Path(__file__).resolve().parents[3]
+GROUP = "aether_nodes"
 HOSTS = [f"h{number}" for number in range(1, 9)]
 
 
@@ -29,6 +30,8 @@ class State:
     used_hosts: list[str] = field(default_factory=list)
     applications: list[str] = field(default_factory=list)
     unfinished: dict | None = None  # the change whose playbook has not succeeded yet
+    group: str = GROUP  # of the members; a switchover changes it
+    has_next_jar: bool = False
 
 
 def required_path(variable: str, what: str) -> Path:

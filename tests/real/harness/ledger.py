@@ -33,6 +33,13 @@ class Ledger:
             self._numbers[kind] |= new
             file.writelines(f"{kind} {number}\n" for number in sorted(new))
 
+    def forget(self, kinds: Iterable[str]) -> None:
+        with self._lock:
+            for kind in kinds:
+                self._numbers[kind] = set()
+            entries = [(kind, n) for kind, numbers in self._numbers.items() for n in numbers]
+            self._file.write_text("".join(f"{kind} {number}\n" for kind, number in entries))
+
     def new_number(self) -> int:
         number = max(self.numbers("sent"), default=0) + 1
         self.add("sent", [number])

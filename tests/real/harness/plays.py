@@ -20,7 +20,7 @@ from pathlib import Path
 from hosts import SSH_OPTIONS, ssh_key, to_yaml
 
 from .access import SECRET
-from .bed import ROOT, Bed, required_path
+from .bed import GROUP, ROOT, Bed, required_path
 
 CONFIG = """\
 [defaults]
@@ -35,6 +35,7 @@ internal_poll_interval = 0.01
 """
 ROLES_PLAYBOOK = "roles.yml"
 DRAIN_PLAYBOOK = "drain.yml"
+TARGET = "green"  # the group to which a switchover leads
 FOR_SHARED_CORES = {
     "aether_gc": "g1",
     "aether_java_options": ["-XX:TieredStopAtLevel=1", "-XX:ActiveProcessorCount=8"],
@@ -43,6 +44,10 @@ FOR_SHARED_CORES = {
 
 def real_jar() -> Path:
     return required_path("AETHER_JAR", "a real aether-node.jar of 1.0.0-rc4")
+
+
+def next_jar() -> Path:
+    return required_path("AETHER_NEXT_JAR", "a real aether-node.jar of the next release")
 
 
 def of_readme(mark: str) -> str:
@@ -61,7 +66,14 @@ def write_project(bed: Bed) -> None:
     link.symlink_to(Path(os.environ.get("AETHER_COLLECTION", ROOT)).resolve())
 
 
-def write_inventory(bed: Bed, members: Mapping[str, str], others: Mapping[str, str]) -> None:
+def write_inventory(
+    bed: Bed,
+    members: Mapping[str, str],
+    others: Mapping[str, str],
+    target: Mapping[str, str] | None = None,
+) -> None:
+    """``target``: the members of a second cluster, which gets the next release."""
+
     def addresses(hosts: Mapping[str, str]) -> dict:
         return {name: {"ansible_host": bed.pool.ip(host)} for name, host in sorted(hosts.items())}
 
@@ -69,13 +81,18 @@ def write_inventory(bed: Bed, members: Mapping[str, str], others: Mapping[str, s
         "ansible_user": "root",
         "ansible_ssh_private_key_file": str(ssh_key()),
         "ansible_ssh_common_args": " ".join(SSH_OPTIONS),
-        "aether_jar": str(real_jar()),
+        "aether_jar": str(next_jar() if bed.state.has_next_jar else real_jar()),
         "aether_cluster_secret": SECRET,
         **FOR_SHARED_CORES,
     }
     if bed.monitoring.exists():
         variables["aether_management_from"] = [bed.pool.admitted_address()]
-    inventory = {"aether_nodes": {"hosts": addresses(members), "vars": variables}}
+    if bed.state.group != GROUP or target:
+        variables["aether_group"] = bed.state.group
+    inventory = {bed.state.group: {"hosts": addresses(members), "vars": variables}}
+    if target:
+        of_target = {**variables, "aether_group": TARGET, "aether_jar": str(next_jar())}
+        inventory[TARGET] = {"hosts": addresses(target), "vars": of_target}
     if others:
         inventory["ungrouped"] = {"hosts": addresses(others)}
     (bed.folder / "inventory.yml").write_text(to_yaml(inventory))
@@ -93,6 +110,8 @@ def play(
     write_project(bed)
     name = playbook if playbook.endswith(".yml") else f"pragmatica.aether.{playbook}"
     command = ["ansible-playbook", "-i", "inventory.yml", name, *arguments]
+    if bed.state.group != GROUP:
+        command += ["-e", f"aether_group={bed.state.group}"]
     began = time.monotonic()
     process = subprocess.Popen(
         command,

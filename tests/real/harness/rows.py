@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from . import changes, deployment, faults, life, plays
+from . import changes, deployment, faults, life, next_release, plays
 from .applications import KINDS
 from .bed import Bed
 from .row import Row
@@ -42,6 +42,10 @@ ROWS: dict[str, Action] = {
     "deploy": partial(deployment.deploy, applications=KINDS),
     "deploy-echo": partial(deployment.deploy, applications=["test-echo"]),
     "deploy-entity": partial(deployment.deploy, applications=["test-entity"]),
+    "deploy-topic": partial(deployment.deploy, applications=["test-durable-topic"]),
+    "upgrade": next_release.upgrade,
+    "refused-upgrade": next_release.refused_upgrade,
+    "switchover": next_release.switchover,
     "status": partial(any_playbook, playbook="status"),
     "verify": partial(any_playbook, playbook="verify"),
     "roles": partial(any_playbook, playbook=plays.ROLES_PLAYBOOK),
