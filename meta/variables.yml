@@ -17,21 +17,17 @@ every play:
     choices: [blue, green]
     version_added: 0.7.0
     description: >-
-      Keeps two clusters on the same hosts apart. V(blue) has the usual ports, services, folders and
-      lock. V(green) has ports that are 200 higher, and C(aether-green) instead of C(aether) in the
-      names of its services, folders and lock. A port, name or folder that you set yourself takes
-      precedence.
+      Keeps two clusters on the same hosts apart. C(green) has other ports, services, folders and
+      another lock than C(blue), unless you set these yourself.
   aether_via:
     type: str
     description: >-
-      A host of the inventory through which the playbooks send all requests to the members. By
-      default they connect directly, and fall back to ssh through the members' own hosts.
+      A host of the inventory through which the playbooks send all requests to the members.
   aether_artifacts_dir:
     type: path
     description: >-
-      A folder on the controller that outlasts a job of AWX or of a pipeline. Support bundles and
-      saved states go there instead of to your home folder. With ansible-runner, the default is the
-      job's folder of artifacts.
+      A folder on the controller that outlasts a job of AWX or of a pipeline, for support bundles
+      and saved states.
   aether_connect_timeout:
     type: float
     default: 2
@@ -63,10 +59,9 @@ every play:
   aether_api_key:
     type: str
     description: >-
-      The API key that the playbooks send. Keep it in a vault. If the environment variable
-      C(AETHER_API_KEY) is set, the playbooks send that key instead. Without either key, and without
-      C(aether_cluster_secret), they send the first key in C(aether_api_keys) that has the role
-      ADMIN.
+      The API key that the playbooks send, unless the environment has C(AETHER_API_KEY). The default
+      is the ADMIN key that follows from the secret, or else the first ADMIN key of
+      C(aether_api_keys).
   aether_ca_path:
     type: path
     description: >-
@@ -75,8 +70,7 @@ every play:
   aether_client_cert:
     type: path
     description: >-
-      A file on the controller with the certificate that the playbooks present to the nodes. You do
-      not need it with O(aether_cluster_secret).
+      A file on the controller with a client certificate, for a proxy that asks for one.
   aether_client_key:
     type: path
     description: A file on the controller with the private key of O(aether_client_cert).
@@ -116,17 +110,13 @@ replace_node:
   aether_confirm_dead:
     type: str
     description: >-
-      Your declaration that the hosts of these members will never come back. C(replace_node) takes
-      the id in O(aether_replace), and needs either this variable or O(aether_old_host).
-      C(full_restart) and C(recover) take the ids, separated by commas, that are still in the peer
-      lists but no longer in the inventory. C(uninstall) also takes the ids of members whose hosts
-      are unreachable.
+      The ids of members whose hosts will never come back, separated by commas. C(replace_node),
+      C(full_restart), C(recover) and C(uninstall) need this declaration to go on without them.
   aether_old_host:
     type: str
     description: >-
       The inventory name of the host that C(replace_node) replaces, if that host is still reachable.
-      It must no longer be in C(aether_nodes). The playbook stops its node, and keeps it from
-      starting again.
+      It must be outside of C(aether_nodes).
 full_restart:
   aether_cluster_name:
     type: str
@@ -143,7 +133,7 @@ full_restart:
     choices: [blueprint, counts, override, artifact, orphan, dormant, nothing]
     description: >-
       The parts of the state whose loss you accept when they cannot be saved. A refusal names the
-      value to add. The option C(allow) of M(pragmatica.aether.aether_state) explains each value.
+      value to add.
   aether_state_source:
     type: str
     description: >-
@@ -159,8 +149,8 @@ full_restart:
     elements: path
     default: []
     description: >-
-      The blueprint files on the controller, exactly as they were applied. Aether's API returns only
-      the slices of a blueprint, so the rest of it cannot be saved without its file.
+      The blueprint files on the controller, exactly as they were applied. You need them only for
+      blueprints that this collection has not applied.
   aether_overrides:
     type: dict
     default: {}
@@ -191,8 +181,8 @@ full_restart:
   aether_tls_before:
     type: bool
     description: >-
-      Whether the running nodes use TLS. Set it for the full restart that switches TLS on or off.
-      The default is the value of O(aether_tls). Usually the playbooks find that out themselves.
+      Whether the running nodes use TLS, for a full restart that switches it. Usually the playbooks
+      find that out themselves.
 restore_state:
   aether_state_path:
     type: path
@@ -252,11 +242,9 @@ deploy:
   aether_check_path:
     type: str
     description: >-
-      A path of your application for health checks, such as C(/notes/count). C(deploy) requests it
-      on every member before and after the change. Without it, C(deploy) cannot notice a new version
-      that answers with errors. The playbooks that change members request it while they work, and
-      report how many requests failed. C(status) and the exporter request it, too, so choose a path
-      that changes nothing.
+      A path of your application that changes nothing, such as C(/notes/count). C(deploy),
+      C(status), the exporter and the playbooks that change members request it to check the
+      application.
   aether_check_headers:
     type: dict
     description: >-
@@ -302,9 +290,8 @@ deploy:
     elements: str
     default: []
     description: >-
-      Codes of refusals that you want treated as warnings, such as V(no_section). A refusal names
-      this variable if it can be overridden. With V(baseline), you state that the table
-      C(aether_schema_history) has a row for each migration that was applied.
+      Codes of refusals that you want treated as warnings, such as C(no_section). A refusal names
+      this variable if it can be overridden.
   aether_allow_standby:
     type: bool
     default: false

@@ -24,16 +24,13 @@ VARIABLES_HEAD = """# Variables
 
 <!-- Made by bin/docs from the argument specs, meta/variables.yml and variable_topics.yml. -->
 
-This page lists every variable of the collection by topic, beginning with those that most people
-need. Put lasting settings into the inventory, and give options for one run with `-e NAME=VALUE`.
-The playbooks and roles check the values before they change anything. If you use the roles in your
-own play, also read [where to set variables](#where-to-set-variables).
+Put lasting settings into the inventory, and give options for one run with `-e NAME=VALUE`. If you
+use the roles in your own play, also read [where to set variables](#where-to-set-variables).
 """
 VARIABLES_TAIL = """## Where to set variables
 
-You can set the variables wherever Ansible takes variables, and its usual precedence applies. The
-inventory is the safest place, because all playbooks and roles see it. In your own plays, note these
-limits:
+The inventory is the safest place, because all playbooks and roles see it. In your own plays, note
+these limits:
 
 * A role parameter is visible only to that role. Put a variable that several roles need into the
   play's `vars`. A role refuses a parameter that the plan or the node would miss, and warns about

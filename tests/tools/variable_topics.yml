@@ -6,8 +6,7 @@
 # A name with * stands for all variables that match it.
 - title: The variables that most people need
   introduction: >-
-    A first cluster needs only `aether_jar` and `aether_cluster_secret`. Read
-    the others before you go to production.
+    A first cluster needs only `aether_jar` and `aether_cluster_secret`.
   variables:
     - aether_jar
     - aether_graceful
@@ -24,7 +23,7 @@
 
 - title: Aether version and Java
   introduction: >-
-    These decide what the playbooks install on the hosts. A running member gets another Aether
+    A running member gets another Aether
     version only from [`upgrade`](rolling-restart.md) or `full_restart`.
   variables:
     - aether_jar_url
@@ -40,7 +39,7 @@
 
 - title: Node settings
   introduction: >-
-    These go into the systemd unit and the configuration of each node. After you change one,
+    After you change one,
     `status` reports [drift](configuration-drift.md) until you restart the members.
   variables:
     - aether_cluster_port

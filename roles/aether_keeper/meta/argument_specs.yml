@@ -22,8 +22,7 @@ argument_specs:
         choices: [auto, never]
         description: >-
           With V(auto), the keepers restore the state when the cluster has started without it, as
-          after a power cut. They also restart a node if the cluster needs that. With V(never), you
-          run C(restore_state) yourself.
+          after a power cut. With V(never), you run C(restore_state) yourself.
       aether_state_copy:
         type: str
         default: ""
@@ -48,9 +47,8 @@ argument_specs:
         type: int
         default: 9186
         description: >-
-          The keeper's TCP port. Load balancers use it for their health check. The other keepers,
-          the exporter and C(status) read the numbers, dates and checksums of the saved states
-          there, but never their content.
+          The keeper's TCP port, for the load balancer's health check and for the other keepers. It
+          never shows the content of a saved state.
       aether_keeper_listen:
         type: str
         default: 0.0.0.0
@@ -63,9 +61,7 @@ argument_specs:
         type: str
         description: >-
           The API key that the keeper sends. The default is C(aether_api_key), and without that the
-          key that the playbooks send, which may be the environment's C(AETHER_API_KEY). Restoring
-          the state needs the role ADMIN. Without a key, the keeper gets the cluster secret, from
-          which it derives the ADMIN key.
+          key that the playbooks send. Restoring the state needs the role ADMIN.
       aether_keeper_python:
         type: path
         default: /usr/bin/python3

@@ -51,8 +51,8 @@ argument_specs:
         type: int
         default: 15
         description: >-
-          Seconds between two scrapes. Each one polls all members. Rules are evaluated three times as
-          often, and at least once a minute. The default waits of the alerts grow with a longer interval.
+          Seconds between two scrapes. Rules are evaluated three times as often, and at least once a
+          minute.
       aether_monitoring_timeout:
         type: float
         default: 4
@@ -90,8 +90,7 @@ argument_specs:
         type: path
         default: /opt/aether-monitoring
         description: >-
-          Where the exporter is. Give it a folder of its own, because an update removes the Python
-          files that it does not need from the subfolders C(aether) and C(exporter).
+          The folder of the exporter's program. Give it a folder of its own.
       aether_monitoring_config_dir:
         type: path
         default: /etc/aether-monitoring
@@ -121,9 +120,8 @@ argument_specs:
       aether_monitoring_api_key:
         type: str
         description: >-
-          The API key of the exporter, from a vault. The role VIEWER is enough. The default is
-          the key of C(aether_api_keys) with the lowest role. If all of these are ADMIN keys, it is
-          C(aether_api_key), and without that the key that the playbooks send.
+          The API key of the exporter, for which the role VIEWER is enough. The default is the
+          weakest key of C(aether_api_keys), or else the key that the playbooks send.
       aether_monitoring_cluster_secret:
         type: str
         description: With TLS, the secret from which the exporter derives the authority that it trusts; by default that of the nodes.
@@ -171,7 +169,8 @@ argument_specs:
       aether_monitoring_leaderless:
         type: int
         default: 30
-        description: Seconds without a leader until an alert. After a stop of the leader 13 to 18 are normal.
+        description: >-
+          Seconds without a leader until an alert.
       aether_monitoring_certificate_days:
         type: float
         default: 3
@@ -185,6 +184,5 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          Where you publish C(docs/site/monitoring.md), or a page of your own with a heading for each
-          alert. Each alert links to its heading in the annotation C(runbook_url). Without it, alerts
-          have no link.
+          Where you publish C(docs/site/monitoring.md), or your own page with a heading for each
+          alert. Each alert then links to its heading in the annotation C(runbook_url).

@@ -52,36 +52,31 @@ argument_specs:
         type: raw
         description: >-
           How many instances each slice runs. Give a share of the members, such as the recommended
-          V(80%), or a number, or a dictionary of these by GROUP:ARTIFACT. With a share, new members
-          add capacity. C(add_node), C(remove_node), C(site), C(deploy), C(switchover) and
-          C(scale_slices) apply it. By default, the blueprints decide.
+          C(80%), or a number, or a dictionary of these by GROUP:ARTIFACT. By default, the
+          blueprints decide.
       aether_release:
         type: str
         default: ""
         description: >-
-          Use an Aether version that is still on the hosts instead of the JAR in the inventory, for
-          example to roll back an upgrade. Give the first 12 digits of its checksum, which are also
+          An Aether version that is still on the hosts, to use instead of the inventory's JAR. Give
           the name of its folder in C(releases/).
       aether_since:
         type: str
         default: ""
         description: >-
-          Resume a rolling restart by skipping the members that have started after this time. Give
-          it in UTC, such as C(2026-01-31T12:00:00Z). C(rolling_reboot) skips a member only if its
-          maintenance has succeeded, too.
+          Resume a rolling restart or reboot by skipping the members that were done after this time.
+          Give it in UTC, such as C(2026-01-31T12:00:00Z).
       aether_trial_seconds:
         type: float
         description: >-
           How many seconds to watch the first restarted member as a canary. If it does worse than
-          the others, the playbook restores its previous version and configuration, and stops. The
-          default is 60 for an upgrade, and 0 for other changes. The rollback of an upgrade has no
-          trial.
+          the others, the playbook restores its previous configuration, and stops. By default there
+          is no trial.
       aether_window:
         type: str
         description: >-
-          The daily maintenance window, such as C(22:00-04:00) or C(22:00-04:00 Europe/Berlin). The
-          default time zone is the controller's. When the window closes, the playbook stops before
-          the next member. Run the same command in the next window to resume.
+          The daily maintenance window, such as C(22:00-04:00) in the controller's time zone, or
+          C(22:00-04:00 Europe/Berlin).
       aether_pause:
         type: str
         description: Seconds to wait between two members, or C(key) to wait until you press Enter.

@@ -47,9 +47,8 @@ argument_specs:
         default: OPERATOR
         choices: [VIEWER, OPERATOR, ADMIN]
         description: >-
-          The role that the API key of the playbooks must have. The check asks the running nodes
-          whether the key has this role. With V(VIEWER), the key is not checked. The manual's page
-          "TLS and API keys" has the role that each playbook needs.
+          The role that the API key of the playbooks must have. With C(VIEWER), the key is not
+          checked.
       aether_api:
         type: str
         default: auto

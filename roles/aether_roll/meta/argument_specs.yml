@@ -70,13 +70,9 @@ argument_specs:
       aether_config:
         type: dict
         default: {}
-        description:
-          - Your own sections of C(aether.toml), such as C(database), with the names from Aether's
-            documentation. They are merged into the settings of the collection.
-          - Passwords go into the node's environment instead, through a file that only root can read.
-            One that Aether reads nowhere else stays in C(aether.toml).
-          - Mark a password that contains braces with C(!unsafe), or Ansible takes it for a
-            template.
+        description: >-
+          Your own sections of C(aether.toml), such as C(database), which are merged into the
+          settings of the collection. Mark a password that contains braces with C(!unsafe).
       aether_host_config:
         type: dict
         default: {}
@@ -85,14 +81,11 @@ argument_specs:
         type: str
         choices: [api_key, jwt, public]
         default: api_key
-        description:
-          - Who may use the application's port when C(aether_api_keys) is set. The management port
-            requires a key in any case.
-          - C(api_key) requires one of these keys for every route, even for public ones.
-          - C(jwt) requires a token from the issuer whose keys are at C(app-http.jwks_url) in
-            O(aether_config).
-          - C(public) requires nothing. That would open the management API, too, so it is refused
-            with C(aether_api_keys).
+        description: >-
+          Who may use the routes of the application that are not declared public. C(api_key)
+          requires an API key, and C(jwt) a token from the issuer at C(app-http.jwks_url) in
+          C(aether_config). C(public) opens the management API, too, so it is refused with
+          C(aether_api_keys).
       aether_extra_env:
         type: dict
         default: {}
@@ -136,17 +129,15 @@ argument_specs:
         version_added: 0.15.0
         description: >-
           Close the cluster port, the gossip port and the management port to strangers, with an
-          nftables table on each host. V(false) removes it. Use that only if your network or your
-          own firewall protects these ports.
+          nftables table on each host. C(false) removes the table.
       aether_management_from:
         type: list
         elements: str
         default: []
         version_added: 0.15.0
         description: >-
-          Further addresses and networks that may use the management port, such as V(192.0.2.7) or
-          V(192.0.2.0/24). The members, the monitoring hosts and C(aether_via) always may. A
-          controller with ssh needs no entry.
+          Further addresses and networks that may use the management port, such as C(192.0.2.7) or
+          C(192.0.2.0/24).
 
       # How a step is done. These do not change the node's files.
       aether_graceful:
@@ -154,9 +145,8 @@ argument_specs:
         type: bool
         default: true
         description: >-
-          Take each member out of the load balancer and drain it before it stops, and put it back
-          when it serves again. This avoids most failed requests. V(false) is for emergencies: a
-          change is quicker, but fails requests.
+          Take each member out of the load balancer before it stops, and put it back when it serves
+          again. C(false) is for emergencies, because requests then fail.
       aether_balancer_delay:
         version_added: 0.6.0
         type: int
@@ -177,16 +167,14 @@ argument_specs:
         type: path
         default: ""
         description: >-
-          A file of tasks on the controller. They run on each host before its member changes, and
-          can use the variables C(aether_member), C(aether_action) and C(aether_hook).
+          A file of tasks on the controller. They run on each host before its member changes.
       aether_after_member:
         version_added: 0.6.0
         type: path
         default: ""
         description: >-
           A file of tasks on the controller. They run on each host after its member has changed
-          successfully, and before it returns to the load balancer. They can use the same variables
-          as the tasks of O(aether_before_member).
+          successfully, and before it returns to the load balancer.
       aether_ready_timeout:
         type: float
         default: 120

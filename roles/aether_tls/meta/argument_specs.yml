@@ -14,15 +14,13 @@ argument_specs:
         type: bool
         description: >-
           Use TLS on the management port and the application's port. It is on by default if
-          O(aether_cluster_secret) is set. Switching it on or off needs a full restart. Without it,
-          Aether still turns both ports into HTTPS after 67 hours.
+          C(aether_cluster_secret) is set. Switching it needs a full restart.
       aether_cluster_secret:
         type: str
         default: ""
         description: >-
-          The secret from which every node derives the certificate authority and its own
-          certificate. It has 16 characters or more. Keep it in a vault. Aether needs it even without
-          TLS.
+          The secret from which the certificates and the ADMIN key follow. It has 16 characters or
+          more. Keep it in a vault. Aether needs it even without TLS.
       aether_api_keys:
         type: list
         elements: dict
