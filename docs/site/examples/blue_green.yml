@@ -24,3 +24,4 @@ green:
 all:
   vars:
     aether_jar: aether-node.jar
+    aether_cluster_secret: "{{ vault_aether_secret }}"
