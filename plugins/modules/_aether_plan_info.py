@@ -94,10 +94,6 @@ options:
     description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
     type: bool
     default: false
-  profile:
-    description: The row of the runbook's sizing table that the hosts must keep.
-    type: str
-    choices: [development, small, medium, large]
   key_role:
     description: The role that the O(api_key) must have for the writes of later tasks. V(VIEWER) does not check the key.
     type: str

@@ -18,7 +18,6 @@ from ..cluster.look import Look
 from ..cluster.model import Trouble
 from .session import Session
 
-IDLE_WINDOW = 0.2  # seconds
 SHORT_WINDOW = 1.0  # seconds, for operations whose job is not to measure
 SECOND_WINDOW = 8.0  # seconds
 
@@ -37,15 +36,6 @@ def measure(
     readings = dict(zip(asked, session.client.ask_all(watch, asked)))
     absent = [Reading(trouble=Trouble("down", "no endpoint answers."))]
     return [in_window(node, readings.get(node, absent), machines.get(node)) for node in ids]
-
-
-def estimate(
-    session: Session, look: Look, ids: Sequence[str], machines: Mapping[str, Machine]
-) -> list[Load]:
-    """Measure for a report that decides nothing. Members without traffic need no whole window."""
-    loads = measure(session, look, ids, machines, IDLE_WINDOW)
-    is_idle = all(load.trouble or (load.is_idle and not load.requests) for load in loads)
-    return loads if is_idle else measure(session, look, ids, machines)
 
 
 def measure_again(session: Session, look: Look, first: Sequence[Load]) -> list[Load]:

@@ -37,7 +37,6 @@
     allow_data_loss: "{{ lookup('pragmatica.aether._variable', 'aether_allow_data_loss') }}"
     allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
     slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__scales else omit }}"
-    profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   vars:
     aether__scaling_changes: [apply, start, add, remove, replace]
     aether__is_scaling_change: "{{ aether_change in aether__scaling_changes or aether_recover | bool }}"

@@ -26,14 +26,12 @@ from ..measuring import measure
 from ..session import Session, common_result
 from .lost_members import outdated_line
 
-COMMAND = "ansible-playbook"
 PERIODS = 7
-PROFILE_SPEC = {"choices": list(PROFILES)}
 ARGUMENT_SPEC = {
-    "profile": PROFILE_SPEC,
+    "profile": {"choices": list(PROFILES)},
     **options("dict", hosts=[]),
     **options(window=30.0, fail_on=("none", WARNING, CRITICAL)),
-    **options(command=COMMAND),
+    **options(command="ansible-playbook"),
 }
 OF_NODE = ("MEMBER", "CPU", "HEAP", "REQUESTS", "LATENCY")
 OF_HOST = ("HOST CPU", "CORES", "MEMORY", "LOAD", "DISK")
@@ -57,7 +55,7 @@ def run(params: Options, session: Session) -> Data:
     look = session.look()
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)
-    report, findings = capacity_report(look, loads, params["profile"], params["command"])
+    report, findings = _report(params, look, loads)
     advice = report["advice"]
     result = common_result(session, look, **report)
     if advice["cpu"] is None:
@@ -74,21 +72,16 @@ def run(params: Options, session: Session) -> Data:
     return result
 
 
-def capacity_report(
-    look: Look,
-    loads: Sequence[Load],
-    profile: str | None,
-    command: str = COMMAND,
-) -> tuple[Data, list[Finding]]:
-    """Return the result that aether_capacity_info and _aether_plan_info share, and its findings."""
+def _report(params: Options, look: Look, loads: Sequence[Load]) -> tuple[Data, list[Finding]]:
+    """Return the module's own part of the result, and the findings."""
     slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
     wanted = look.layout.targets
-    advice, findings = advise(loads, profile or "", wanted, degraded, slices)
+    advice, findings = advise(loads, params["profile"] or "", wanted, degraded, slices)
     table = outdated_line(look) + columns([(*OF_NODE, *OF_HOST), *map(_member_row, loads)])
     if slices:
         table += ["", *columns([OF_SLICE, *map(_slice_row, slices)])]
-    table += ["", advice["sentence"], *_what_to_type(advice, slices, command)]
+    table += ["", advice["sentence"], *_what_to_type(advice, slices, params["command"])]
     table += [OF_FORMULA, advice["formula"]] if advice["formula"] else []
     for cause in by_cause(findings):
         label = "note" if cause.level == OK else cause.level

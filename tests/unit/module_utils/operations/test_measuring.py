@@ -143,16 +143,12 @@ def test_a_short_peak_refuses_no_plan(three):
     assert three.refusals(0.8) == []
 
 
-@pytest.mark.parametrize(
-    ("requests", "allow_overload", "waits"), [(0, True, False), (100, True, True), (0, False, True)]
-)
-def test_a_plan_waits_for_traffic_or_a_refusal(three, requests, allow_overload, waits):
-    three.set(requests=requests)
+@pytest.mark.parametrize("allow_overload", [True, False])
+def test_a_plan_measures_only_if_the_load_can_refuse_it(three, allow_overload):
     options = {"change": "restart", "hosts": three.hosts(0.1), "allow_overload": allow_overload}
     began = time.monotonic()
-    result = run(plan_info, three.cluster, **options)
-    assert (time.monotonic() - began >= 1) == waits
-    assert result["capacity"]["members"][0]["requests"] == pytest.approx(requests, rel=0.05)
+    run(plan_info, three.cluster, **options)
+    assert (time.monotonic() - began < 1) == allow_overload
 
 
 def test_info_measures_only_for_its_metrics(three):

@@ -29,9 +29,9 @@ from ....cluster.report import slices_per_node
 from ....cluster.standby import standby_notes, standby_of, standby_refusals
 from ....host.config.config_rules import KEY_ROLES
 from ...applications.count_plan import RULE_SPEC, rule_of
-from ...measuring import estimate, measure, measure_again
+from ...measuring import measure, measure_again
 from ...session import Session, common_result
-from ...status.capacity_info import PROFILE_SPEC, capacity_report, machines_of
+from ...status.capacity_info import machines_of
 from ...via_leader import key_refusals, refused
 from ..step.trial import describe_trial
 from .applying import in_order
@@ -54,7 +54,6 @@ CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_rest
 ARGUMENT_SPEC: Data = {
     "change": {"required": True, "choices": CHANGES},
     **options("dict", hosts=[]),
-    "profile": PROFILE_SPEC,
     **RULE_SPEC,
     **options(remove=[], remove_dead=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
@@ -113,11 +112,9 @@ def run(params: Options, session: Session) -> Data:
     if want.change != "full_restart":
         if not (order.anew and want.phase):  # else this plan finishes it
             refusals += interrupted(look, hosts)
-        if steps and look.answering:
-            loads = _loads(params, session, look, order, want, hosts)
-            more["capacity"], _findings = capacity_report(look, loads, params["profile"])
-            if _may_refuse_overload(params):
-                refusals += too_busy(scaled, order, want, loads, params["command"])
+        if steps and look.answering and want.change != "add" and not params["allow_overload"]:
+            loads = _loads(session, look, order, want, hosts)
+            refusals += too_busy(scaled, order, want, loads, params["command"])
 
     remaining = [*order.notes, *drifted.remaining]
     remaining += rollback_notes(want.change, hosts) if steps else []
@@ -148,18 +145,11 @@ def run(params: Options, session: Session) -> Data:
     return result
 
 
-def _may_refuse_overload(params: Options) -> bool:
-    return bool(params["change"] != "add" and not params["allow_overload"])
-
-
 def _loads(
-    params: Options, session: Session, look: Look, order: Plan, want: Want, hosts: Sequence[Host]
+    session: Session, look: Look, order: Plan, want: Want, hosts: Sequence[Host]
 ) -> Sequence[Load]:
     """Return the load of the members. One that would refuse the plan is measured twice."""
-    answering = [view.id for view in look.answering]
-    if not _may_refuse_overload(params):
-        return estimate(session, look, answering, machines_of(hosts))
-    loads = measure(session, look, answering, machines_of(hosts))
+    loads = measure(session, look, [view.id for view in look.answering], machines_of(hosts))
     return measure_again(session, look, loads) if overloaded_by(order, want, loads) else loads
 
 

@@ -503,22 +503,19 @@ def planned(cluster, change, new=(), **options):
 def test_a_plan_that_stops_members_is_refused_where_the_rest_would_be_overloaded():
     with shop(cpu=0.5) as cluster:
         cluster.grow()
-        capacity = planned(cluster, "restart")["capacity"]
-        assert capacity["advice"]["action"] == "hold" and capacity["table"]
+        assert planned(cluster, "restart")["plan"]["steps"]
         cluster.set(cpu=0.8)
         for change, options in (("restart", {}), ("remove", {"remove": ["n4", "n5"]})):
             with pytest.raises(AetherError, match="would use 1.. % .* aether_allow_overload=true"):
                 planned(cluster, change, **options)
             assert planned(cluster, change, allow_overload=True, **options)["plan"]["steps"]
-        assert "capacity" not in planned(cluster, "start"), "without steps nobody is measured"
+        assert planned(cluster, "start")["plan"]["done"], "without steps nothing is refused"
 
 
-def test_growing_is_never_refused_for_its_load_and_new_nodes_are_not_missed():
+def test_growing_is_never_refused_for_its_load():
     with shop(cpu=0.95) as cluster:
         result = planned(cluster, "add", new=["n4", "n5"])
     assert result["plan"]["new"] == ["n4", "n5"]
-    assert [member["node"] for member in result["capacity"]["members"]] == ["n1", "n2", "n3"]
-    assert result["capacity"]["advice"]["nodes"] == 5
 
 
 def test_a_smaller_cluster_is_advised_as_one_removal_that_keeps_the_size_odd():
