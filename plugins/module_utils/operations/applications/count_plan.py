@@ -14,13 +14,11 @@ from ...basics.option_names import named
 from ...cluster.applications.blueprints import (
     Blueprint,
     Slice,
-    made_of,
     with_counts,
     with_scaled_counts,
 )
 from ...cluster.applications.count_holds import with_holds
 from ...cluster.applications.count_rule import (
-    VARIABLE,
     CountRule,
     RuledCounts,
     counts_for,
@@ -127,15 +125,9 @@ def with_ruled_counts(
 
 
 def _rewritten(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
-    slices = tuple(s.with_count(counts.get(s.artifact, s.instances)) for s in blueprint.slices)
-    if slices == blueprint.slices:
-        return blueprint
-    rewritten = with_counts(blueprint, counts)
-    if rewritten.slices == slices:
-        return rewritten
-    if blueprint.more:
-        raise bad_input([f"For {VARIABLE}, begin each slice of the blueprint with [[slices]]."])
-    return made_of(blueprint.id, slices)
+    """Write the counts into the text. One that has them all stays as it is."""
+    has_them = counts.items() <= blueprint.counts.items()
+    return blueprint if has_them else with_counts(blueprint, counts)
 
 
 def _deployed(look: Look, declared: Mapping[str, Slice]) -> list[Slice]:

@@ -66,9 +66,8 @@ def apply_exactly(session: Session, rule: CountRule, policy: Policy, rolls_back:
     scaling.remarks += plan.ruled.notes
     if any(count > room for count in plan.ruled.counts.values()):
         scaling.remarks.append(f"Only {room} members are on duty, which run one instance each.")
-    targets = session.last.layout.targets
-    lower_counts = {a: count for a, count in plan.ruled.counts.items() if count < targets[a]}
-    higher_counts = {a: count for a, count in plan.to_raise(room).items() if a not in lower_counts}
+    lower_counts = plan.to_lower()
+    higher_counts = plan.to_raise(room)
     with failing_with(scaling.result):
         _plan_each(session, {**lower_counts, **higher_counts}, policy)
         scaling.request_lower(lower_counts)

@@ -211,8 +211,7 @@ def _count_drift(session: Session, params: Options) -> list[Finding]:
     mistakes = [*(refusal.sentence for refusal in plan.ruled.refusals), *plan.ruled.warnings]
     to_fix = [flagged("slice_instances", sentence) for sentence in mistakes]
     higher = plan.to_raise(len(session.last.layout.on_duty))
-    ruled = {artifact: count for artifact, count in higher.items() if artifact in plan.ruled.counts}
-    if changes := describe_changes(plan.running, ruled):
+    if changes := describe_changes(plan.running, higher):
         to_fix.append(flagged("fewer_instances", f"{VARIABLE} asks for more instances: {changes}."))
     with suppress(AetherError):  # the blueprints could be read a moment ago
         to_fix += unheld_counts(session, plan.counts)

@@ -16,7 +16,6 @@ from ....basics.errors import AetherError
 from ....cluster.applications.count_rule import CountRule, RuledCounts, describe_changes
 from ....cluster.look import Look
 from ....cluster.members.plan import Step, Want
-from ....cluster.report import short, some
 from ...applications.count_plan import CountPlan, plan_counts
 from ...session import Session
 
@@ -32,10 +31,9 @@ class PlannedCounts:
 
     def lines(self) -> list[str]:
         """Say which counts change, for the plan's summary."""
-        changed = {a: count for a, count in self.last.items() if count != self.running[a]}
-        if not changed:
+        if not self.last:
             return list(self.ruled.notes)
-        line = f"Instances at the end: {describe_changes(self.running, changed)}."
+        line = f"Instances at the end: {describe_changes(self.running, self.last)}."
         return [line, *self.ruled.notes]
 
     def with_fitted(self, look: Look) -> Look:
@@ -70,11 +68,6 @@ def planned_counts(
     last = plan.to_raise(len(on_duty))
     last.update(lowered or plan.to_lower(above=len(staying)))
     ruled = _only_warning(plan.ruled) if want.change == "replace" or want.recover else plan.ruled
-    if unheld := {a: count for a, count in plan.own.items() if count == plan.running[a]}:
-        last.update(unheld)
-        names = some(sorted(map(short, unheld)))
-        note = f"At the end, the count of {names} becomes the minimum for Aether's autoscaler."
-        ruled = replace(ruled, notes=[*ruled.notes, note])
     return PlannedCounts(ruled, plan.running, last, fitted=lowered)
 
 
