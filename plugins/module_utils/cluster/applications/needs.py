@@ -12,7 +12,6 @@ from typing import NamedTuple
 
 from .libraries import Library
 
-KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
 DEFAULT_PORT = 8070
 PORT = re.compile(r"[1-9][0-9]{0,4}")
 
@@ -101,9 +100,7 @@ def sections_of(names: Iterable[str]) -> frozenset[str]:
 
 
 def _access(values: Mapping[str, str]) -> str:
-    mode = values.get("app-http.security_mode", "").lower().replace("-", "_")
+    mode = values.get("app-http.security_mode", "").lower()
     if mode == "jwt":
         return "jwt" if "app-http.jwks_url" in values else "public"
-    if mode in ("none", "api_key"):
-        return "open" if mode == "none" else mode
-    return "api_key" if any(name.startswith(KEYS) for name in values) else "open"
+    return "open" if mode == "none" else "api_key"

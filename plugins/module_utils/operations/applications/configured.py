@@ -20,7 +20,6 @@ from ..session import Session
 from ..via_leader import able, ask
 
 Values = Mapping[str, str]  # by names such as app-http.port
-DEFAULTS = {"app-http.security_mode": "api-key"}
 
 
 def member_settings(session: Session) -> list[MemberSettings]:
@@ -28,7 +27,7 @@ def member_settings(session: Session) -> list[MemberSettings]:
     members = able(session)
     files = _files(session, members)
     shown = ask(session, session.dialect.configuration)
-    found = [settings_in(m, {**DEFAULTS, **shown, **files.get(m, {})}) for m in members]
+    found = [settings_in(m, {**shown, **files.get(m, {})}) for m in members]
     return [one._replace(is_known=one.member in files) for one in found]
 
 

@@ -75,8 +75,7 @@ def set_for_all(
     role = KEY_ROLES[2 if any(name.startswith("logging ") for name in changes) else 1]
     refusals = unsafe_to_write(look, session.params["allow_starting"])
     refusals += key_refusals(role, session)
-    of_others = _of_other_members(session, read, before)
-    refusals += too_many_settings({**after, **of_others}, {**before, **of_others})
+    refusals += too_many_settings(after, before)
     if refusals:
         raise refused(refusals, result=result(""))
     for name, value in changes.items():
@@ -99,14 +98,3 @@ def set_for_all(
         text = text % (waited.seconds, waited.last)
         raise AetherError("not_shown", text, result=result("", waited))
     return result("Changed: %s. %d members show it." % (", ".join(changes), len(members)), waited)
-
-
-def _of_other_members(session: Session, read: Question, known: Shown) -> Shown:
-    """Collect the values that single members have besides. A saved state has all of them."""
-    told, _silent = ask_members(session, able(session), read)
-    return {
-        f"{member} {name}": value
-        for member, shown in told.items()
-        for name, value in shown.items()
-        if known.get(name) != value
-    }

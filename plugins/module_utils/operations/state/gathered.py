@@ -5,8 +5,7 @@
 """Reads the state from every member, names what cannot be restored, and writes the rest to a disk.
 
 The API does not show the whole state: it hides the values of some configuration overrides, and
-everything in a blueprint's file except the slices. A member without a quorum shows neither counts
-nor minimums.
+everything in a blueprint's file except the slices.
 """
 
 from __future__ import annotations
@@ -24,7 +23,6 @@ from ...api.untrusted import printable
 from ...basics.causes import in_words
 from ...basics.errors import AetherError, Data
 from ...basics.findings import Finding, about
-from ...basics.names import base
 from ...basics.option_names import named
 from ...basics.times import utc
 from ...cluster.applications.blueprints import Blueprint, Document
@@ -39,10 +37,8 @@ from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
 from ...saving.wanted_counts import with_wanted_counts
 from ..applications.jars import LARGEST_DOWNLOAD, LARGEST_UPLOAD, Jars, sha1_of
-from ..applications.released import read_downgraded
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
-from .pauses import read_paused
 from .unset_overrides import as_state
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
@@ -93,7 +89,6 @@ class Gathered:
         self.troubles = [trouble.of(member) for member, trouble in silent.items()]
         told = self.told if source else self._with_leaders_numbers()
         self.agreed = agreement(told, self.defaults, source, look.healthy, look.needed)
-        self.agreed = replace(self.agreed, state=self._as_released(self.agreed.state))
         former = before.state.artifacts if before else ()
         names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
@@ -128,18 +123,6 @@ class Gathered:
             else state
             for member, state in self.told.items()
         }
-
-    def _as_released(self, state: State) -> State:
-        """With the released version of a slice, where the autoscaler has started a former one."""
-        strangers = set(state.counts or ()) - set(state.names())
-        if not strangers or not dormant(state) or not self.look.reliable:
-            return state
-        replaced = read_downgraded(self.session)
-        names = {base(artifact) for artifact in replaced}
-        counts = {a: n for a, n in (state.counts or {}).items() if base(a) not in names}
-        parts = (part for blueprint in state.blueprints for part in blueprint.slices)
-        counts.update({p.artifact: p.instances for p in parts if p.artifact in replaced})
-        return replace(state, counts=counts)
 
     def _not_uploaded(self, before: State) -> set[str]:
         """The saved JARs that the cluster's repository need not have: the disks have them."""
@@ -200,17 +183,16 @@ class Gathered:
         view = next(view for view in self.look.answering if view.endpoint == endpoint.url)
         shown = dialect.documents(client, endpoint, sorted(view.blueprints))
         levels = dialect.state_levels(client, endpoint).items()
-        # A member without a quorum keeps its slices, but hides them.
-        is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
-        paused = read_paused(self.session, client, endpoint) if view.targets else set()
-        if paused is None:
+        listed = dialect.scheduled_tasks(client, endpoint) if view.targets else {}
+        if listed is None:
             self._hides_tasks = True
+        paused = frozenset(task for task, is_paused in (listed or {}).items() if is_paused)
         overrides = as_state(dialect.overrides(client, endpoint))
-        pauses = frozenset(paused or ()) - tasks.from_note(overrides)
+        pauses = paused - tasks.from_note(overrides)
         overrides.pop(tasks.STANDBY_NOTE, None)
         return State(
             tuple(_kept(d, view.minimums) for d in shown),
-            None if is_hidden else dict(view.targets),
+            dict(view.targets),
             {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
             after_rollbacks(overrides, shown),

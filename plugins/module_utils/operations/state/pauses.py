@@ -12,18 +12,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
-from ...api.client import Client, Endpoint
 from ...api.management.scheduled_task import Task
 from ...saving.tasks import STANDBY_NOTE, as_note, from_note
 from ..applications.released import write_note
 from ..session import Session
 from ..via_leader import ask, write_through
-
-
-def read_paused(session: Session, client: Client, endpoint: Endpoint) -> set[Task] | None:
-    """Ask one member. None if it should list its tasks, and does not. Raises EndpointTrouble."""
-    tasks = session.dialect.scheduled_tasks(client, endpoint)
-    return None if tasks is None else {task for task, is_paused in tasks.items() if is_paused}
 
 
 def read_tasks(session: Session) -> Mapping[Task, bool] | None:

@@ -23,8 +23,7 @@ def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> li
     """Return lines for the plan. Empty if no member stops while slices run on the others."""
     stops = [step for step in plan.steps if step.action in ("restart", "stop")]
     running = {step.node for step in stops if step.node in step.before.running}
-    new = {step.node for step in plan.steps if step.new}  # their keepers do not run yet
-    stopping = [host for host in hosts if host.id in running - new]
+    stopping = [host for host in hosts if host.id in running]
     if plan.anew or not (stopping and plan.steps[0].before.ran):
         return []
     if not all(host.settings.graceful for host in stopping):
