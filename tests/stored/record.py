@@ -46,7 +46,7 @@ def keep(cluster: FiveMembers, path: Path) -> None:
     given = parameters(state, endpoints=cluster.endpoint_list(), path=str(path))
     about = {"number": 7, "at": "2026-12-20T18:27:31Z", "cluster": "aether"}
     with Session(given, disks=cluster.hosts) as session, writing(str(path)) as folder:
-        gathered = Gathered.read(session, session.look())
+        gathered = Gathered(session, session.look())
         store(folder, gathered, digest=digest(gathered.state), **about)
 
 

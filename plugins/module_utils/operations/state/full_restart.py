@@ -63,7 +63,7 @@ def note(session: Session, path: str, phase: str | None, source: str) -> Data:
         raise AetherError("bad_input", "state: noted needs the option 'phase'.")
     # Without a majority nothing can change, and members hide their state.
     if phase == "stopping" and session.look().holds("majority"):
-        gathered = Gathered.read(session, session.last, source, saved.read(path))
+        gathered = Gathered(session, session.last, source, saved.read(path))
         found = gathered.changes_since_save()
         if found:
             text = (

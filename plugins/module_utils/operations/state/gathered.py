@@ -62,29 +62,13 @@ class Gathered:
     removed. ``without_jar``: artifacts for which ``find_jars`` has found nothing.
     """
 
-    def __init__(self, session: Session, look: Look):
+    def __init__(self, session: Session, look: Look, source: str = "", before: Saved | None = None):
         self.session, self.look = session, look
         self.defaults = DEFAULT_THRESHOLDS
         self.removed: list[str] = []
         self.without_jar: list[str] = []
         self._jars: Jars | None = None
         self._hides_tasks = False
-
-    @classmethod
-    def read(
-        cls,
-        session: Session,
-        look: Look,
-        source: str = "",
-        before: Saved | None = None,
-    ) -> Gathered:
-        gathered = cls(session, look)
-        gathered._ask_members(source, before)
-        return gathered
-
-    def _ask_members(self, source: str, before: Saved | None) -> None:
-        session = self.session
-        look = self.look
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = [trouble.of(member) for member, trouble in silent.items()]
         told = self.told if source else self._with_leaders_numbers()

@@ -98,7 +98,7 @@ def run(params: Options, session: Session) -> Data:
 def save(path: str, params: Options, session: Session) -> Data:
     files = _read_files(params["blueprint_files"])
     before = saved.read(path) if os.path.isdir(path) else None
-    now = Gathered.read(session, session.look(), params["source"], before)
+    now = Gathered(session, session.look(), params["source"], before)
     now.find_removed()
     files = [as_released(file, now.state) for file in files]
     if not before:
@@ -212,7 +212,7 @@ class Restore:
         self.gaps: list[str] = []  # what check mode says about lost messages
 
     def compare(self, look: Look) -> Difference:
-        self.now = Gathered.read(self.session, look, before=self.saved)
+        self.now = Gathered(self.session, look, before=self.saved)
         return self.now.difference.without_pauses()
 
     def carry_out(self) -> str:

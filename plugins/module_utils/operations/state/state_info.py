@@ -29,7 +29,7 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``incomplete`` if ``path`` has no state."""
     check_source(session, params["source"])
     before = saved.read(params["path"]) if params["path"] else None
-    gathered = Gathered.read(session, session.look(), params["source"], before)
+    gathered = Gathered(session, session.look(), params["source"], before)
     gathered.find_removed()
     if gathered.unreadable:  # no loss if a disk has it
         gathered.find_jars()

@@ -39,7 +39,7 @@ def survey(params: Options, session: Session) -> Data:
 
 def _read(session: Session, keeper_port: int) -> Survey:
     look = session.look()
-    gathered = Gathered.read(session, look)
+    gathered = Gathered(session, look)
     unfit_keepers = []
     if keeper_port:
         reports = ask_keepers(session.endpoints, keeper_port)
@@ -68,7 +68,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
 
 
 def read_fingerprint(session: Session) -> dict[str, str]:
-    gathered = Gathered.read(session, session.last)
+    gathered = Gathered(session, session.last)
     if not gathered.told:
         raise AetherError("no_member_answers", gathered.sentence())
     # It is compared with one from an earlier result, which has no secrets.

@@ -37,7 +37,7 @@ class SavedState:
     def follow(self, session: Session, look: Look) -> bool:
         """Do what keeping.py decides. Returns whether the state is saved."""
         self.shelf.refuse_newer_format()
-        gathered = Gathered.read(session, look)
+        gathered = Gathered(session, look)
         copy = self.shelf.copy
         if not gathered.agreed.is_certain(look.needed):
             self.host.say("Nothing is saved until a majority of members shows the same state.")
