@@ -157,6 +157,13 @@ class Session:
         told = self.dialect.all_slice_events(self.client, members)
         return [*told, *(self.ask_witness(self._removals, blueprints) or ())]
 
+    def events_after(self, moment: str) -> list[Event]:
+        """What has happened to slices after the time of an event, as the leader tells it."""
+        return self.ask_witness(self.dialect.slice_events, moment) or []
+
+    def last_event_time(self) -> str:
+        return max((event.at for event in self.events_after("")), default="")
+
     def _removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
         """Read why these blueprints are gone, and those whose files the cluster keeps."""
         noted = noted_ids(self.dialect.overrides(client, endpoint))

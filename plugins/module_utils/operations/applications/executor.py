@@ -10,7 +10,7 @@ ends with an error may have been made (docs/product.md 7). So only the members' 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import replace
 
 from ...api.client import Answer, Write
@@ -32,7 +32,6 @@ from ..session import Session
 from ..via_leader import WriteFailed, ask, write_through
 from .follow import NOT_TAKEN_AFTER, Watch, wait_until_removed
 from .messages import listed
-from .new_events import NewEvents
 from .planning import compare_blueprint
 from .released import Record, keep_file, read_documents
 
@@ -87,13 +86,10 @@ class Executor:
             self.outcome = replace(self.outcome, enough_for=self._has_minimum.seconds)
 
     def _send_and_wait(self) -> None:
-        watch = Watch(self.session, NewEvents.from_now(self.session), self._counts_before())
+        # The members show these counts until they have taken the change.
+        watch = Watch(self.session, {} if self.plan.step == "replace" else self.plan.running)
         self._send()
         self.wait(watch)
-
-    def _counts_before(self) -> Mapping[str, int]:
-        """Return the counts that the members show until they have taken the change."""
-        return {} if self.plan.step == "replace" else self.plan.running
 
     # --- sending
 

@@ -23,7 +23,6 @@ from ...cluster.report import short, some
 from ..session import Session
 from ..via_leader import write_through
 from .messages import continued, listed
-from .new_events import NewEvents
 
 # Seconds after which a change that no member shows counts as rejected. Accepted ones showed in 1.4.
 NOT_TAKEN_AFTER = 10.0
@@ -36,10 +35,10 @@ UNLOADED_WITHIN = 10.0  # seconds until the instances of a removed blueprint hav
 class Watch:
     """Follows one try of a change from look to look. ``before``: the counts before it was sent."""
 
-    def __init__(self, session: Session, events: NewEvents, before: Mapping[str, int]):
+    def __init__(self, session: Session, before: Mapping[str, int]):
         self.session = session
         self.untaken: list[str] = []  # slices whose change no member shows
-        self._events = events
+        self._since = session.last_event_time()
         self._before = dict(before)
         self._taken: set[str] = set()  # slices that had the wanted count once
         self._scaled: set[str] = set()  # slices that were scaled to the count of their blueprint
@@ -54,7 +53,7 @@ class Watch:
         """
         if not look.reliable:
             return []
-        events = self._events.read()
+        events = self.session.events_after(self._since)
         own_events = [event for event in events if plan.wanted.get(event.artifact)]
         if self._has_failures(look, plan, own_events):
             return []  # the counts change while the product removes the blueprint

@@ -27,7 +27,6 @@ from ....cluster.members.plan import Step
 from ....cluster.model import ACTIVE
 from ....cluster.report import some
 from ...applications.configured import member_settings
-from ...applications.new_events import NewEvents
 from ...session import Session
 from ...via_leader import able, ask_members
 from .balancer import PlaceInBalancer
@@ -94,7 +93,8 @@ def try_out(
     ``path``: a path of the application that is asked, too, with ``headers``; or empty.
     """
     session.observe()
-    events, began = NewEvents.from_now(session), time.monotonic()
+    since = session.last_event_time()
+    began = time.monotonic()
     members = [session.endpoint_of(member) for member in able(session)]
     health = session.dialect.HEALTH
     asked = {health: Requests(session.client, members, health, {})}
@@ -107,7 +107,7 @@ def try_out(
         answers = {where: requests.between(now - WINDOW) for where, requests in asked.items()}
         found = [slower(node, told) for told in answers.values()]
         if look.reliable and look.members[node].in_sync:
-            failed = [event for event in lasting_failures(events.read()) if event.node == node]
+            failed = [e for e in lasting_failures(session.events_after(since)) if e.node == node]
             found += ["%s does not start on %s (%s)" % (e.artifact, node, e.reason) for e in failed]
             found.append(fuller(node, _heaps(session)))
         else:
