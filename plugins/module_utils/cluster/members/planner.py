@@ -25,6 +25,7 @@ from .refusals import (
     FOREIGN,
     Refused,
     error_at_the_end,
+    refusal,
     refuse,
     still_running,
     with_removed,
@@ -33,7 +34,6 @@ from .refusals import (
     wrong_nodes,
 )
 from .situation import Situation
-from .step_refusals import refusal
 from .stuck_nodes import are_founders_stuck, stuck_members
 
 NO_HOST = (

@@ -13,7 +13,6 @@ from ..look import Look
 from .plan import Step, Want
 from .seats import Seats
 from .situation import Situation
-from .step_refusals import refusal
 
 FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
 # Ends a refusal whose remedy depends on the state of the members. A plan puts that remedy in its
@@ -102,6 +101,27 @@ REFUSALS = {
         "%s is not ready. A write during the start of a node leaves it out of sync. Wait until"
         " it is ready, or stop it."
     ),
+    # The seats
+    "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d (%s).",
+    "below_floor": (
+        "The cluster has formed with %d members, and Aether keeps at least that many. After a"
+        " full_restart, with a downtime, it can shrink to three."
+    ),
+    "in_between": (
+        "%s runs and is no healthy member: %s. Without a majority a node halts within a minute, and"
+        " the playbook site then starts it. If it stays so, stop its service and run site."
+    ),
+    "no_adapter": (
+        "%s runs without the admission adapter, as release 0.15.0 of the collection has installed"
+        " it. So no member can join, restart or return. One full_restart, with a downtime, or one"
+        " switchover converts the cluster."
+    ),
+    "vacant_seat": "%s is no healthy member. Run site, and then the same playbook again.",
+    "open_seats": (
+        "The cluster is to have %d members and has %d, so a member that stops could not return."
+        " Run site, which finishes that growth."
+    ),
+    "outdated_plan": "The plan is out of date: %s. Run the playbook again.",
 }
 # Their remedy depends on the members. refusal_advice.py puts it in the place of ASK_STATUS.
 ASKING_STATUS = {"not_fenced", "grow", "not_in_inventory", "no_majority", "no_margin"}
@@ -147,6 +167,10 @@ ROTATION = (
 
 class Refused(Exception):
     """Ends the planning. ``args``: the refusals."""
+
+
+def refusal(code: str, *words: object) -> Finding:
+    return Finding(code, REFUSALS[code] % words)
 
 
 def found(**cases: Collection[str] | bool) -> list[Finding]:

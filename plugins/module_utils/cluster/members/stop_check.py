@@ -10,9 +10,8 @@ from collections.abc import Collection
 
 from ...basics.findings import Finding
 from ..data.copies import Copies
-from .refusals import found
+from .refusals import found, refusal
 from .seats import Seats
-from .step_refusals import refusal
 
 
 def stop_refusals(

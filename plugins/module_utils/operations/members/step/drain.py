@@ -11,9 +11,8 @@ from collections.abc import Collection
 from ....basics.errors import AetherError, Data, Options
 from ....basics.findings import Finding
 from ....cluster.applications.placement import active_counts, only_host_of
-from ....cluster.members.refusals import found
+from ....cluster.members.refusals import found, refusal
 from ....cluster.members.seats import Seats
-from ....cluster.members.step_refusals import refusal
 from ...session import Session, common_result
 from ...via_leader import refused
 from ..quorum_check import refuse_empty_name, refuse_strangers
