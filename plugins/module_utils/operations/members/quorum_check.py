@@ -12,11 +12,11 @@ from dataclasses import replace
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
+from ...basics.findings import Finding
 from ...basics.waiting import Polled
 from ...cluster.applications.placement import SETTLING, unsettled, unsettled_line
 from ...cluster.look import Look, reasons_as_data
 from ...cluster.report import status_table
-from ...cluster.unasked import lacking_endpoints, unasked_nodes
 from ..data.whole_copies import LAG_PASSES_WITHIN, members_to_cure, wait_for_copies
 from ..session import Session, common_result
 
@@ -28,6 +28,10 @@ ARGUMENT_SPEC: Data = {
     "stable_for": {"type": "float", "default": 0.0},
     "settle_timeout": {"type": "float", "default": 0.0},
 }
+NO_ENDPOINT = (
+    "The cluster also lists %s, for which this task has no endpoint. Add each to the inventory, or"
+    " to 'endpoints' as ID=http://HOST:PORT."
+)
 
 
 def run(params: Options, session: Session) -> Data:
@@ -80,16 +84,7 @@ def run(params: Options, session: Session) -> Data:
         what += " (asked for %.0f s)" % waited.seconds
     unstable = "The requirement was met, but not for %g s without interruption."
     why = explain(reasons) or with_code(unstable % params["stable_for"], "not_stable")
-    raise AetherError(
-        "quorum",
-        f"The cluster {what}: {why}",
-        result=result,
-        requirement=requirement,
-        without=without,
-        codes=sorted({r.code for r in reasons}),
-        reasons=reasons_as_data(reasons),
-        restart=[],
-    )
+    raise _not_met(params, f"The cluster {what}: {why}", reasons, result, restart=[])
 
 
 def fail_without_copies(
@@ -108,15 +103,22 @@ def fail_without_copies(
         return
     what = f"does not survive losing {', '.join(without)}" if without else "is not complete"
     reasons = [replace(finding, blocks=(params["require"],)) for finding in findings]
-    raise AetherError(
+    message = f"The cluster {what}: {explain(reasons)}"
+    raise _not_met(params, message, reasons, result, restart=members_to_cure(findings))
+
+
+def _not_met(
+    params: Options, message: str, reasons: Sequence[Finding], result: Data, restart: list[str]
+) -> AetherError:
+    return AetherError(
         "quorum",
-        f"The cluster {what}: {explain(reasons)}",
+        message,
         result=result,
         requirement=params["require"],
-        without=without,
+        without=params["without"],
         codes=sorted({reason.code for reason in reasons}),
         reasons=reasons_as_data(reasons),
-        restart=members_to_cure(findings),
+        restart=restart,
     )
 
 
@@ -169,8 +171,10 @@ def refuse_strangers(session: Session, *nodes: str) -> None:
     if strangers and session.members:
         with suppress(AetherError):
             session.observe()
-        if set(strangers) <= set(unasked_nodes(session.last)):
-            raise AetherError("bad_input", lacking_endpoints(session.last))
+        unasked = {peer for view in session.last.answering for peer in view.peers}
+        unasked -= session.last.listed
+        if unasked.issuperset(strangers):
+            raise AetherError("bad_input", NO_ENDPOINT % ", ".join(sorted(unasked)))
         text = "'%s' is not a member of the cluster (%s)."
         members = ", ".join(session.members)
         raise AetherError("bad_input", text % (", ".join(strangers), members))
