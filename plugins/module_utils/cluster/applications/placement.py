@@ -77,12 +77,6 @@ def given_up(look: Look) -> dict[str, int]:
     return found
 
 
-def wanted_numbers(look: Look) -> dict[str, list[int]]:
-    """Artifact -> [wanted instances, minimum]. The API hides the minimum without instances: 0."""
-    seen = look.layout
-    return {a: [n, seen.minimums.get(a, 0)] for a, n in seen.targets.items()}
-
-
 def active_counts(look: Look) -> dict[str, int]:
     """Return the wanted number of each slice that has an active instance."""
     layout = look.layout

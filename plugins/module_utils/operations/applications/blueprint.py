@@ -24,7 +24,6 @@ from ...cluster.applications.slice_plan import ALLOWABLE, Outcome, Policy, Slice
 from ..routes import checking_routes
 from ..session import Session, common_result
 from ..via_leader import bad_input
-from .blueprint_limits import past_limits
 from .count_plan import count_members, plan_counts, rule_of, with_ruled_counts
 from .counts import apply_exactly
 from .executor import Executor
@@ -33,6 +32,7 @@ from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
 from .planning import (
     as_successor,
+    past_limits,
     plan_blueprint,
     plan_deletion,
     plan_scaling,

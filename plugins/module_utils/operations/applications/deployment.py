@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ...api.application import why_no_path
-from ...api.client import Endpoint, EndpointTrouble
+from ...api.client import Endpoint
 from ...api.endpoints import at_port
 from ...basics.causes import by_cause
-from ...basics.errors import AetherError, Options
+from ...basics.errors import Options
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.option_names import named
@@ -27,14 +27,13 @@ from ...cluster.report import short, some
 from ...host.jars.slice_jar import BlueprintJar
 from ..session import Session
 from ..via_leader import ask, bad_input
-from .blueprint_limits import past_limits
 from .build import read_build
 from .configured import member_settings
 from .count_plan import rule_of, with_ruled_counts
 from .jar_plan import plan_jars
 from .jars import Jars, unlisted_members
 from .messages import refused
-from .planning import as_successor, plan_blueprint
+from .planning import as_successor, past_limits, plan_blueprint
 from .predictions import predict, refusals_and_warnings
 from .released import read_documents
 from .safeguards import with_safeguards
@@ -68,13 +67,6 @@ def plan_deployment(params: Options, session: Session) -> Deployment:
 
     Raises AetherError: ``bad_input``, ``refused`` with every reason at once, and others.
     """
-    try:
-        return _plan(params, session)
-    except EndpointTrouble as error:
-        raise AetherError("no_member_answers", error.trouble.text) from error
-
-
-def _plan(params: Options, session: Session) -> Deployment:
     folders = _checked_folders(params)
     rule = rule_of(params)
     build = read_build(Path(params["src"]), folders)

@@ -27,12 +27,16 @@ from ...cluster.applications.slice_plan import (
     plan_delete,
     plan_scale,
 )
+from ...cluster.applications.stored_limits import too_many_settings, too_many_slices
 from ...cluster.applications.succession import running_version, slice_owners, with_id
 from ...cluster.look import Layout
 from ...cluster.members.refusals import unsafe_to_write
+from ...saving.blueprint_files import as_note, note_of
 from ..session import Session
 from ..via_leader import ask, key_refusals, nobody_answers
 from .released import Record, noted_file, read_documents, read_downgraded
+
+COPIES = 3  # while a file is replaced: its own note, that of the rollback, and a reserve
 
 
 def layout_of(session: Session) -> Layout:
@@ -109,6 +113,22 @@ def validate(session: Session, blueprint: Blueprint) -> tuple[list[Finding], lis
     errors, warnings = ask(session, session.dialect.validate, blueprint.text)
     findings = [Finding("invalid", f"The cluster refuses the blueprint: {e}") for e in errors]
     return findings, warnings
+
+
+def past_limits(session: Session, plan: SlicePlan) -> list[Finding]:
+    """Refuse a blueprint whose slices or file would take the cluster past a limit.
+
+    Rollbacks are not checked.
+    """
+    if not (plan.applies and plan.blueprint):
+        return []
+    refusals = too_many_slices(session.last.layout.targets, plan.wanted)
+    if plan.blueprint.more or plan.policy.keep_file:
+        before = session.ask_witness(session.dialect.overrides) or {}
+        key = note_of(plan.id)
+        after = {**before, key: COPIES * as_note(plan.blueprint.text)}
+        refusals += too_many_settings(after, {**before, key: COPIES * (before.get(key) or "")})
+    return refusals
 
 
 def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint) -> bool:

@@ -15,7 +15,7 @@ import json
 import time
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ...api.redaction import to_show, without_queries
 from ...basics.errors import Data
@@ -28,7 +28,6 @@ from ...cluster.applications.blueprints import (
     from_toml,
     made_of,
 )
-from ...cluster.applications.placement import wanted_numbers
 from ...saving.blueprint_files import (
     after_rollbacks,
     as_note,
@@ -87,27 +86,22 @@ def former_blueprint(session: Session, document: Document | None) -> Former:
     """Describe a blueprint of the cluster with the counts of the last look, before it changes."""
     if document is None or not document.slices:
         return Former()
-    known = wanted_numbers(session.last)
+    layout = session.last.layout
+    counts = {a: layout.targets.get(a, count) for a, count in sorted(document.slices.items())}
     noted = noted_file(session, document)
     kept = noted if noted and noted.counts == document.slices else None
-    own = {a: known.get(a, [n, 0]) for a, n in sorted(document.slices.items())}
-    if kept is None or not kept.more:
-        in_file = {s.artifact: s.minimum for s in kept.slices} if kept else {}
-        minimums = {a: least or in_file.get(a, LOWEST_MINIMUM) for a, (_n, least) in own.items()}
-        defaults = {s.artifact: s.default_minimum for s in noted.slices} if noted else {}
-        written = {s.artifact: s.own_instances for s in noted.slices} if noted else {}
-        slices = [
-            Slice(
-                a,
-                n,
-                max(1, min(n, minimums[a])),
-                default_minimum=defaults.get(a, 0),
-                written_instances=written.get(a, 0),
-            )
-            for a, (n, _least) in own.items()
-        ]
-        kept = made_of(document.id, slices)
-    return Former(kept, {a: n for a, (n, _least) in own.items()})
+    if kept and kept.more:
+        return Former(kept, counts)
+    in_file = {entry.artifact: entry for entry in noted.slices} if noted else {}
+    slices = []
+    for artifact, count in counts.items():
+        entry = in_file.get(artifact, Slice(artifact, 0, 0))
+        # The API hides the minimum of a slice without instances.
+        shown = layout.minimums.get(artifact, 0) if artifact in layout.targets else 0
+        minimum = max(1, min(count, shown or (entry.minimum if kept else LOWEST_MINIMUM)))
+        numbers = Slice(artifact, count, minimum, default_minimum=entry.default_minimum)
+        slices.append(replace(numbers, written_instances=entry.own_instances))
+    return Former(made_of(document.id, slices), counts)
 
 
 def noted_file(session: Session, document: Document) -> Blueprint | None:
