@@ -175,7 +175,7 @@ def of_routes(routing: Routing) -> list[Finding]:
     sentences_by_code = {
         "lost_routes": replace(routing, unread={}).route_problems(),
         "unread_routes": Routing(unread=routing.unread).route_problems(),
-        "unsubscribed": [sentence for _artifact, sentence in sorted(routing.unsubscribed.items())],
+        "unsubscribed": routing.message_problems(),
     }
     return [flagged(code, text) for code, texts in sentences_by_code.items() for text in texts]
 

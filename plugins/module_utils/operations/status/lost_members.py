@@ -11,7 +11,6 @@ from collections.abc import Sequence
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.members.host import FILTER_MISSING
-from ...cluster.members.refusals import OUTDATED
 from .attention import flagged
 
 GONE = "%s: the member does not run, and the inventory lacks its host."
@@ -27,11 +26,6 @@ CAUSES = {
     "former_addresses": {"not_replaced"},
     "firewall": {*OTHER_MEMBERS, "former_addresses"},
 }
-
-
-def outdated_inventory(running: Sequence[str]) -> Finding:
-    """``running``: members that the inventory lacks. No command is advised that removes them."""
-    return flagged("not_in_inventory", OUTDATED % ", ".join(running))
 
 
 def outdated_line(look: Look) -> list[str]:

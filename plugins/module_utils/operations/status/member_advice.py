@@ -14,11 +14,12 @@ from ...cluster.look import Look
 from ...cluster.members.ids import name_in
 from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.lost_hosts import way_without
+from ...cluster.members.refusals import OUTDATED
 from ...cluster.members.seats import Seats
 from ...cluster.members.stuck_nodes import are_founders_stuck
 from ...cluster.remedies import REMEDIES, play_for
 from .attention import flagged, of_nodes
-from .lost_members import outdated_inventory, removal, replacement
+from .lost_members import removal, replacement
 
 ANEW = "site bootstraps the cluster, and restores the saved state."
 HALTED = (
@@ -67,8 +68,9 @@ def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
         *of_nodes("down", [node for node in gone if node in hosts_up], REBOOTED),
         *of_nodes("down", [node for node in gone if node not in hosts_up], SILENT),
     ]
-    if look.absent_running:
-        outdated = outdated_inventory([name_in(node) for node in look.absent_running])
+    if look.absent_running:  # no command is advised that removes them
+        names = ", ".join(map(name_in, look.absent_running))
+        outdated = flagged("not_in_inventory", OUTDATED % names)
         return [outdated, *wrong, *absent, *_unhealthy(look, new)]
     if not look.holds("majority"):
         whole = of_nodes("forming", running, FORMING)

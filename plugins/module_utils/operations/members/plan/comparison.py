@@ -219,11 +219,7 @@ def left_behind(host: Host) -> Iterator[Sequence[str]]:
     for name, port in wanted.ports.items():
         previous = state.configured_ports.get(name, port)
         if previous != port:
-            yield name, port_change(name, previous, port)
-
-
-def port_change(variable: str, previous: int, port: int) -> str:
-    return "%s changes from %d to %d. Update %s." % (variable, previous, port, USE_PORT[variable])
+            yield name, f"{name} changes from {previous} to {port}. Update {USE_PORT[name]}."
 
 
 def of_drop_ins(host: Host) -> Iterator[Finding]:

@@ -14,7 +14,6 @@ from ....basics.errors import AetherError, Data, Options
 from ....basics.waiting import SOON, Polled
 from ....cluster.applications.answers import measure
 from ....cluster.members.member_step import MemberStep
-from ....cluster.members.plan import Step
 from ...session import Session
 from .serving import why_not_serving
 from .trial import application_of, applications
@@ -29,8 +28,8 @@ def with_traffic(params: Options, session: Session, change: Callable[[], Data]) 
     Raises AetherError (``not_serving``).
     """
     node = params["name"]
-    step = Step.from_data(params["step"])
-    graceful = MemberStep.from_data(params["step"]).graceful
+    member_step = MemberStep.from_data(params["step"])
+    step = member_step.planned
     path, headers = application_of(params)
     if session.check_mode or step.action == "form":
         return change()
@@ -39,7 +38,7 @@ def with_traffic(params: Options, session: Session, change: Callable[[], Data]) 
     with Requests(session.client, others, path, headers) as probes:
         result = change()
         runs = params["state"] != "stopped" and not step.awaits_partner
-        if graceful and runs and session.last.leader:
+        if member_step.graceful and runs and session.last.leader:
             # A path that fails everywhere, as with a database that is down, is not its fault.
             works = any(not a.problem for a in probes.between(time.monotonic() - 2.0))
             _wait_until_serving(session, node, path if works else "", headers)
