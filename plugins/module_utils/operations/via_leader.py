@@ -89,9 +89,7 @@ def ask_members(
 
 
 def ask_each(
-    session: Session,
-    members: Sequence[str],
-    questions: Mapping[str, Question],
+    session: Session, members: Sequence[str], questions: Mapping[str, Question]
 ) -> tuple[Data, dict[str, str]]:
     """(answers, troubles), by the names of the questions.
 

@@ -93,10 +93,7 @@ def _read_amount(value: object, advice: str) -> Amount:
 
 
 def counts_for(
-    rule: CountRule,
-    slices: Sequence[Slice],
-    members: int,
-    others: Collection[str] = (),
+    rule: CountRule, slices: Sequence[Slice], members: int, others: Collection[str] = ()
 ) -> RuledCounts:
     """Compute the counts of these slices, which have the numbers of their blueprints.
 

@@ -20,13 +20,7 @@ from typing import Any
 from ...basics.findings import WARNING, Finding, Opening, about
 from ..members.launch_rules import SIZES
 from .member_load import BUSY, IDLE, THRESHOLDS, Load, is_overloaded, overload
-from .sizing import (
-    HEAP_WARNING_SHARE,
-    MEMORY_SHARE,
-    PROFILES,
-    profile_in_words,
-    usual_profile,
-)
+from .sizing import HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, profile_in_words, usual_profile
 from .slice_load import SliceLoad, busy_slices
 
 OK, CRITICAL = "ok", "critical"

@@ -10,19 +10,7 @@ from collections.abc import Sequence
 
 from ...basics.standby import ACTIVE, PROMOTED
 from .sides import Side
-from .stages import (
-    BUILD,
-    CLEAR,
-    CLOSE,
-    COMPARE,
-    COPY,
-    DEPLOY,
-    FORM,
-    OBSERVE,
-    OPEN,
-    PROVE,
-    STOP,
-)
+from .stages import BUILD, CLEAR, CLOSE, COMPARE, COPY, DEPLOY, FORM, OBSERVE, OPEN, PROVE, STOP
 
 TITLES = {
     FORM: "Form {target}, empty and in standby",

@@ -12,12 +12,7 @@ from textwrap import wrap
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options
-from ...cluster.applications.migrations import (
-    COMPLETED,
-    FAILED,
-    UNFINISHED,
-    if_it_hangs,
-)
+from ...cluster.applications.migrations import COMPLETED, FAILED, UNFINISHED, if_it_hangs
 from ...cluster.applications.slice_table import slice_table
 from ...cluster.report import WIDTH, columns
 from ..session import Session, common_result

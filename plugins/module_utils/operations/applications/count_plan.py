@@ -11,12 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from ...basics.errors import Data, Options
 from ...basics.option_names import named
-from ...cluster.applications.blueprints import (
-    Blueprint,
-    Slice,
-    with_counts,
-    with_scaled_counts,
-)
+from ...cluster.applications.blueprints import Blueprint, Slice, with_counts, with_scaled_counts
 from ...cluster.applications.count_holds import with_holds
 from ...cluster.applications.count_rule import (
     CountRule,

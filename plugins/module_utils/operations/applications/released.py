@@ -28,12 +28,7 @@ from ...cluster.applications.blueprints import (
     from_toml,
     made_of,
 )
-from ...saving.blueprint_files import (
-    after_rollbacks,
-    as_note,
-    from_note,
-    note_of,
-)
+from ...saving.blueprint_files import after_rollbacks, as_note, from_note, note_of
 from ..session import Session
 from ..via_leader import ask, write_through
 

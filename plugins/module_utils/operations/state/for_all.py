@@ -19,14 +19,7 @@ from ...cluster.applications.stored_limits import too_many_settings
 from ...cluster.members.refusals import unsafe_to_write
 from ...host.config.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
-from ..via_leader import (
-    able,
-    ask,
-    ask_members,
-    key_refusals,
-    refused,
-    write_through,
-)
+from ..via_leader import able, ask, ask_members, key_refusals, refused, write_through
 
 HIDDEN = "(hidden)"  # a value that the cluster does not show
 SPEC = options(allow_starting=False, timeout=30.0)

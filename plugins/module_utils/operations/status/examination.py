@@ -33,14 +33,7 @@ from ..members.plan.hung_nodes import with_causes
 from ..routes import confirmed_routing
 from ..session import Session
 from .application_check import ApplicationCheck
-from .attention import (
-    flagged,
-    needs_attention,
-    of_nodes,
-    of_routes,
-    of_slices,
-    with_plays,
-)
+from .attention import flagged, needs_attention, of_nodes, of_routes, of_slices, with_plays
 from .compared_hosts import stale_locks, with_hosts
 from .host_history import (
     of_april_builds,

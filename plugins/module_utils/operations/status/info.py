@@ -30,10 +30,7 @@ from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
 from .application_check import check_application, refuse_wrong_request
-from .attention import (
-    attention_lines,
-    route_lines,
-)
+from .attention import attention_lines, route_lines
 from .compared_hosts import guest_lines, not_compared
 from .document import SUBSETS, gather
 from .examination import Examination
@@ -44,12 +41,7 @@ ARGUMENT_SPEC = {
     **options(settle_timeout=0.0, wait_for=[], timeout=60.0, keeper_port=0),
     **options(command="ansible-playbook", compare=False),
     **options("dict", hosts=[]),
-    "gather": {
-        "type": "list",
-        "elements": "str",
-        "choices": [*SUBSETS, "all"],
-        "default": DEFAULT,
-    },
+    "gather": {"type": "list", "elements": "str", "choices": [*SUBSETS, "all"], "default": DEFAULT},
     "query": {},
     "check_path": {},
     "check_headers": {"type": "dict", "no_log": True},

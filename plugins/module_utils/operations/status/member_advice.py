@@ -117,10 +117,7 @@ def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     dead = sorted(map(name_in, look.absent))
     if len(look.ids) in SIZES and not new:
         return removal(dead)
-    return replacement(
-        dead,
-        new,
-    )
+    return replacement(dead, new)
 
 
 def _down(look: Look) -> list[str]:

@@ -23,10 +23,7 @@ from .comparison import merged
 
 
 def refused_later(
-    session: Session,
-    steps: Sequence[Step],
-    hosts: Sequence[Host],
-    leaving: Sequence[str],
+    session: Session, steps: Sequence[Step], hosts: Sequence[Host], leaving: Sequence[str]
 ) -> list[Finding]:
     """Refuse an unusable aether_check_path, and the stop of a load balancer's last member."""
     by_id = {host.id: host for host in hosts}
