@@ -26,8 +26,7 @@ from .session import Question, Session
 
 # The product's words for errors in the request itself. Other members would answer the same.
 NO_ARTIFACT = "Artifact not found"
-BELOW_MINIMUM = "blueprint minimum"
-FINAL = (NO_ARTIFACT, BELOW_MINIMUM, "not part of any active blueprint", "Invalid ", "TOML")
+FINAL = (NO_ARTIFACT, "not part of any active blueprint", "Invalid ", "TOML")
 REFUSED = "Refused, no changes were made."
 
 
@@ -177,13 +176,11 @@ def write_through(
             return Answer(200, {}, "not sent in check mode")
         tried.append(through)
         is_final = len(tried) > 1
-        said = ""
+        said = trouble = ""
         try:
             endpoint = session.endpoint_of(through)
             answer = session.client.write(endpoint, method, path, body, took_effect)
-            trouble = session.dialect.said_no(answer)
-            is_final |= bool(trouble)
-            if not trouble and believe or took_effect():
+            if believe or took_effect():
                 return answer
         except EndpointTrouble as error:
             trouble = error.trouble.text

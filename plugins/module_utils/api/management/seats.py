@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ..client import Answer, Client, Endpoint, Write
+from ..client import Client, Endpoint, Write
 from ..reading import (
     FLAG,
     below,
@@ -45,11 +45,3 @@ class Seats:
         Without ``force``, a slice at its minimum would make the node stop without a drain.
         """
         return "POST", below("/api/v1/nodes/drain", node) + "?force=true", None
-
-    def said_no(self, answer: Answer) -> str:
-        """The reason of a refused drain, else empty.
-
-        Such a refusal is HTTP 200 with ``success: false`` (docs/product.md 6).
-        """
-        said = str(answer.get("message") or "no reason given")
-        return said if answer.get("success") is False else ""
