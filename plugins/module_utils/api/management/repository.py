@@ -6,27 +6,12 @@
 
 from __future__ import annotations
 
-import re
-
 from ...basics.errors import Data
 from ..client import Client, Endpoint, Write
-from ..reading import (
-    FLAG,
-    known,
-    read,
-)
+from ..reading import FLAG, known
 
 
 class Repository:
-    CONFIG: str
-
-    def repositories(self, client: Client, endpoint: Endpoint) -> list[str]:
-        """Where the member looks for artifacts (``local``, ``builtin``). Empty if not shown.
-
-        The rest of the answer may have keys, and is dropped.
-        """
-        return re.findall(r"[a-z]+", read(client, endpoint, self.CONFIG).text("slice.repositories"))
-
     def stored(self, client: Client, endpoint: Endpoint, artifact: str) -> Data | None:
         """An artifact in the cluster's repository. None if it is not there."""
         path = "/repository/info/" + folder_of(artifact)

@@ -32,10 +32,10 @@ def member_settings(session: Session) -> list[MemberSettings]:
 
 
 def repositories(session: Session, members: Sequence[str]) -> list[str]:
-    """Where the first of these members that tells it looks for JARs. Empty if unknown."""
-    for file in _files(session, members).values():
+    """Where the first of these members with a readable file looks for JARs. Empty if unknown."""
+    for file in _files(session, members or able(session)).values():
         return re.findall(r"[a-z]+", file.get("slice.repositories", "local"))
-    return list(ask(session, session.dialect.repositories, members=members))
+    return []
 
 
 def has_backup(session: Session) -> bool:
