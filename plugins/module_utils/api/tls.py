@@ -52,20 +52,12 @@ MEANINGS = (
         "it needs a client certificate. Set {client_cert} and {client_key}",
     ),
     (
-        r"alert[ _]certificate[ _]expired",
-        "it refuses the client certificate, because that or its authority has expired. Check the"
-        " clocks. Renew {client_cert}",
-    ),
-    (
-        r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|revoked)"
+        r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|revoked|expired)"
         r"|unsupported[ _]certificate|decrypt[ _]error|access[ _]denied)",
         "it refuses the client certificate, which comes from another authority or has expired."
         " Use one that it accepts",
     ),
-    (
-        r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request",
-        USES_HTTP,
-    ),
+    (r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request", USES_HTTP),
 )
 
 
