@@ -181,7 +181,7 @@
   timeout: 0
   gather_facts: false
   become: true
-  serial: "{{ hostvars | default({}) | pragmatica.aether._starts_at_once }}"
+  serial: [3, 1]  # the founders wait for each other, and the others join one at a time
   max_fail_percentage: 0
   vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:

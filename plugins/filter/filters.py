@@ -24,7 +24,7 @@ from ..plugin_utils.run.earlier_results import results_of
 from ..plugin_utils.run.locking import lock_verdict
 from ..plugin_utils.run.once_per_task import once_per_task
 from ..plugin_utils.run.rollback import note_for_way_back, way_back
-from ..plugin_utils.run.steps_left import pauses, planned, starts_at_once, steps_left
+from ..plugin_utils.run.steps_left import pauses, planned, steps_left
 from ..plugin_utils.run_state import HostResults
 from ..plugin_utils.switchover.running import switchover_hosts
 
@@ -80,7 +80,6 @@ PRIVATE: tuple[Callable[..., Any], ...] = (
     pauses,
     results_of,
     shared_variables,
-    starts_at_once,
     steps_left,
     switchover_hosts,
     unchecked,

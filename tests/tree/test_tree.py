@@ -10,14 +10,12 @@ import re
 import shutil
 import subprocess
 import sys
-from itertools import product
 from pathlib import Path
 
 import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection import ModuleDocFragment
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import starts_at_once
-from jinja2 import Environment
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.planner import forming_steps
 from yaml_parts import mappings
 from ansible_collections.pragmatica.aether.plugins.modules import _aether_host_info, _aether_preflight_info
 
@@ -120,15 +118,13 @@ def test_serial_plays_stop_on_a_failed_and_on_an_unreachable_host():
     """One host at a time, and max_fail_percentage 0. aether_node also refuses to go on without a host that was lost."""
     plays = [play for path in sorted((ROOT / "playbooks").rglob("*.yml")) for play in mappings(yaml.safe_load(path.read_text(encoding="utf-8"))) if "serial" in play]
     assert plays
-    jinja = Environment()
-    jinja.filters["pragmatica.aether._starts_at_once"] = starts_at_once
-    # Only the nodes of a new cluster may start at once.
-    for play, action in product(plays, ("restart", "stop")):
-        steps = [{"host": "n1", "play": 1, "action": "form"}, {"host": "n2", "play": 1, "action": action}]
-        hostvars = {"n1": {"aether__plan": {"plan": {"at": 1, "steps": steps}}}}
-        serial = jinja.from_string(str(play["serial"])).render(hostvars=hostvars)
-        batches = set(serial.strip("[]").split(", "))
-        assert (batches, play["max_fail_percentage"]) == ({"1"}, 0), play["name"]
+    # Only the founders of a new cluster may start at once.
+    for size in (3, 5, 7, 9):
+        actions = [step.action for step in forming_steps([f"n{n}" for n in range(size)], 1)]
+        assert actions == ["form"] * 3 + ["join"] * (size - 3)
+    for play in plays:
+        serial = [3, 1] if "planned(1, anew=true)" in play["hosts"] else 1
+        assert (play["serial"], play["max_fail_percentage"]) == (serial, 0), play["name"]
 
 
 def test_every_playbook_fails_without_the_cluster():

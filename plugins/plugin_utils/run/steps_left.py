@@ -92,25 +92,14 @@ def planned(
     plan = run.plan
     if which == "all":
         return list(plan.everyone)
-    at_once = founding_hosts(plan) or _joining_pair(hostvars, plan)
+    founders = [step.host for step in plan.steps if step.action == "form"]
+    at_once = founders or _joining_pair(hostvars, plan)
     hosts = [step.host for step in plan.steps if step.play == which]
     hosts = [host for host in hosts if together in (None, host in at_once)]
     is_later_play = bool(hosts) and plan.steps[0].play != which
     if is_later_play and run.steps_left:  # aether_window has ended the changes
         return []
     return hosts
-
-
-def starts_at_once(hostvars: Any) -> list[int]:
-    """See plugins/filter/_starts_at_once.yml."""
-    run = RunState.of_newest_plan(hostvars)
-    founders = founding_hosts(run.plan) if run else []
-    return [len(founders), 1] if founders else [1]
-
-
-def founding_hosts(plan: RegisteredPlan) -> list[str]:
-    """List the hosts whose nodes form a cluster only when all of them run."""
-    return [step.host for step in plan.steps if step.action == "form"]
 
 
 def _joining_pair(hostvars: Any, plan: RegisteredPlan) -> list[str]:

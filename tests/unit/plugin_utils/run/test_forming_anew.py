@@ -23,10 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.rollback imp
     note_for_way_back,
     way_back,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import (
-    planned,
-    starts_at_once,
-)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import planned
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 UNIT_WITHOUT_LAUNCHER = Path(__file__).parents[1] / "render/units-0.9.0/rc4-default.service"
@@ -116,10 +113,6 @@ def test_one_kind_of_plays_gets_the_steps():
     plan = {"at": 1, "anew": True, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}}
     assert (planned(hostvars, anew=True), planned(hostvars, anew=False)) == (FIVE, [])
-    assert (starts_at_once(hostvars), starts_at_once({})) == ([5, 1], [1])
-    for step in steps:
-        step["action"] = "restart"
-    assert starts_at_once(hostvars) == [1]
 
 
 def test_the_founders_start_together_and_the_joiners_after_them():
@@ -127,7 +120,6 @@ def test_the_founders_start_together_and_the_joiners_after_them():
     steps = [{"host": name, "play": 1, "action": action} for name, action in zip(FIVE, actions)]
     plan = {"at": 1, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}}
-    assert starts_at_once(hostvars) == [3, 1]
     assert planned(hostvars, together=True) == FIVE[:3]
     assert planned(hostvars, together=False) == FIVE[3:]
 
