@@ -8,7 +8,7 @@ aether__maintains: "{{ aether__is_planned_restart and aether_reboot | default(''
 aether__is_planned_restart: "{{ aether_change == 'full_restart' and not aether_recover | default(false) | bool }}"
 # It may also be relative to this playbook.
 aether__hooks:
-  - "{{ lookup('pragmatica.aether._file', aether_restart_hook | default('')) }}"
+  - "{{ aether_restart_hook | default('') | pragmatica.aether._absolute_path }}"
   - "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"
 aether__hook: "{{ aether__hooks | select('file') | map('realpath') | first | default('') }}"
 aether__service: "{{ aether_service_name | default('aether') }}"

@@ -17,6 +17,7 @@ from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed
 from ..plugin_utils.inventory.monitoring import watched_groups, watching
+from ..plugin_utils.inventory.paths import absolute_path
 from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_variables
 from ..plugin_utils.render.alert_rules import alert_rules
 from ..plugin_utils.render.exporter_files import exporter_files
@@ -67,6 +68,7 @@ def lacks_folders(paths: Mapping[str, str], folders: Sequence[Mapping[str, str]]
 
 PUBLIC: tuple[Callable[..., Any], ...] = (once_per_task(members), planned)
 PRIVATE: tuple[Callable[..., Any], ...] = (
+    absolute_path,
     alert_rules,
     authority,
     cli_environment,

@@ -87,6 +87,11 @@ def located(path: str) -> str:
     return str(next(filter(os.path.exists, places), path))
 
 
+def absolute_path(path: str | None) -> str:
+    """Return where ``located`` finds a file, without ~ and links. Empty without a path."""
+    return os.path.realpath(os.path.expanduser(located(str(path)))) if path else ""
+
+
 def checked_output(path: str) -> str:
     """Return a path that is written on the controller. Raises ValueError inside the collection.
 

@@ -13,7 +13,7 @@
 # the tag never.
 - name: Check the syntax of your tasks
   ansible.builtin.include_tasks:
-    file: "{{ lookup('pragmatica.aether._file', aether__task_file) }}"
+    file: "{{ aether__task_file | pragmatica.aether._absolute_path }}"
     apply: {tags: never, when: false, ignore_errors: true}
   loop: "{{ aether__hook_files }}"
   loop_control: {loop_var: aether__task_file}

@@ -9,7 +9,7 @@
     # Without the loop, ansible-core 2.18 fails at an import_tasks in the file.
     - name: Run your tasks
       ansible.builtin.include_tasks:
-        file: "{{ lookup('pragmatica.aether._file', aether__task_file) }}"
+        file: "{{ aether__task_file | pragmatica.aether._absolute_path }}"
       loop: ["{{ aether__hook_file }}"]
       loop_control: {loop_var: aether__task_file}
 
