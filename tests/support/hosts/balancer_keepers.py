@@ -50,7 +50,7 @@ class Keepers:
 
     def outcome(self, state, wait=True, new=False, **settings):
         """The code of the error, or "ok"."""
-        graceful = {"mark": "/mark", "keeper_port": "9186", **settings}
+        graceful = {"mark": "/mark", "keeper_port": 9186, **settings}
         params = {"name": "n2", "state": state, "graceful": graceful, "wait": wait, "new": new}
         try:
             balancer.run({"notes": [], **params}, self.session)

@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, field, fields
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from ...basics.errors import Data
 from .balancers import CHECKS_TO_RISE
-from .plan import Step
+from .plan import Step, values_for, with_lists
 
 # The parts of a step, in the order in which role aether_roll does them.
 PARTS = (
@@ -47,16 +47,6 @@ class Graceful:
     keeper_port: int = 0  # 0 without a keeper
     delay: int = 0  # aether_balancer_delay
     checks: int = CHECKS_TO_RISE  # aether_balancer_checks
-
-    @classmethod
-    def from_data(cls, data: Mapping[str, Any]) -> Graceful:
-        """Read an option. Before ansible-core 2.19, numbers from templates are texts."""
-        return cls(
-            mark=data["mark"],
-            keeper_port=int(data.get("keeper_port", cls.keeper_port)),
-            delay=int(data.get("delay", cls.delay)),
-            checks=int(data.get("checks", cls.checks)),
-        )
 
 
 @dataclass(frozen=True)
@@ -96,10 +86,11 @@ class MemberStep:
 
     def as_data(self) -> Data:
         """Return its own fields and those of the planned step in one mapping."""
-        own = {name: getattr(self, name) for name in _own_fields()}
+        own = with_lists(vars(self))
+        del own["planned"]
         return {
             **self.planned.as_data(),
-            **{name: list(v) if isinstance(v, tuple) else v for name, v in own.items()},
+            **own,
             "graceful": asdict(self.graceful) if self.graceful else {},
             "running_after": list(self.planned.running_after),
             "state": STATES.get(self.planned.action, "restarted"),
@@ -109,11 +100,7 @@ class MemberStep:
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> MemberStep:
         """Read a step from a result or an option, which may have fewer or more keys."""
-        given = {name: data[name] for name in _own_fields() if name in data}
-        own: Data = {name: tuple(v) if isinstance(v, list) else v for name, v in given.items()}
-        own["graceful"] = Graceful.from_data(data["graceful"]) if data.get("graceful") else None
-        return cls(Step.from_data(data), **own)
-
-
-def _own_fields() -> list[str]:
-    return [each.name for each in fields(MemberStep) if each.name != "planned"]
+        own = values_for(cls, data)
+        own["planned"] = Step.from_data(data)
+        own["graceful"] = Graceful(**data["graceful"]) if data.get("graceful") else None
+        return cls(**own)

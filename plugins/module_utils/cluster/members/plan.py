@@ -8,12 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
-from typing import Any, TypeVar
+from typing import Any
 
 from ...basics.errors import Data
 from ...basics.findings import Finding
 
-AnyStep = TypeVar("AnyStep", bound="Step")
 # Phases of an interrupted full restart in which the saved state may be the only one.
 # ``stopped`` was noted by the first release, after ``stopping``.
 UNFINISHED = ("stopping", "stopped", "formed")
@@ -108,18 +107,23 @@ class Step:
         """Return the step as tasks read it: with the fields of its two parts beside its own."""
         flat = {**vars(self), **vars(self.start), **vars(self.before)}
         del flat["start"], flat["before"]
-        return {k: list(v) if isinstance(v, tuple) else v for k, v in flat.items()}
+        return with_lists(flat)
 
     @classmethod
-    def from_data(cls: type[AnyStep], data: Mapping[str, Any]) -> AnyStep:
+    def from_data(cls, data: Mapping[str, Any]) -> Step:
         """Read a step from a result or an option, which may have fewer or more keys."""
-        known = {"node": "", "action": "", **_values_for(cls, data)}
-        known["start"] = Start(**_values_for(Start, data))
-        known["before"] = Before(**_values_for(Before, data))
+        known = {"node": "", "action": "", **values_for(cls, data)}
+        known["start"] = Start(**values_for(Start, data))
+        known["before"] = Before(**values_for(Before, data))
         return cls(**known)
 
 
-def _values_for(kind: type, data: Mapping[str, Any]) -> Data:
+def with_lists(values: Data) -> Data:
+    """Turn tuples into lists, as results have them."""
+    return {k: list(v) if isinstance(v, tuple) else v for k, v in values.items()}
+
+
+def values_for(kind: type, data: Mapping[str, Any]) -> Data:
     """Pick the values for the fields of a dataclass. Lists become tuples."""
     known = {f.name: data[f.name] for f in fields(kind) if f.name in data}
     return {k: tuple(v) if isinstance(v, list) else v for k, v in known.items()}

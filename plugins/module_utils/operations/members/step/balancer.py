@@ -33,7 +33,7 @@ OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_
 
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``last_in_balancer``, ``not_in_balancer``, ``not_changed``."""
-    place = PlaceInBalancer(session, params["name"], Graceful.from_data(params["graceful"]))
+    place = PlaceInBalancer(session, params["name"], Graceful(**params["graceful"]))
     if session.check_mode:
         return {"changed": False}
     if params["state"] == "out":
