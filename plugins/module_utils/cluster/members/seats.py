@@ -16,6 +16,7 @@ from .ids import name_of
 class Seats:
     """``ids``: member -> the id that it answers with. ``seated``: those of them that are healthy
     voters. ``vacant``: the other voters. ``dead``: those of them that the leader does not hear.
+    ``heard``: the members that it hears, also those that are silent for the controller.
     ``wanted``: the number of seats that the cluster is to have, 0 if unknown.
     """
 
@@ -33,6 +34,7 @@ class Seats:
         }
         self.vacant = sorted(set(self.voters) - set(self.seated.values()))
         self.dead = sorted(set(self.voters) - set(self.leaders.live))
+        self.heard = set(map(self.name, self.leaders.live))
         self.wanted = self.leaders.wanted
 
     def name(self, node_id: str) -> str:

@@ -72,7 +72,7 @@ def _drain(params: Options, session: Session, name: str, balancer: PlaceInBalanc
     process = MemberProcess(session, name)
     seats = Seats(session.last)
     was_running = process.answers
-    if not was_running and name in {seats.name(node_id) for node_id in seats.leaders.live}:
+    if not was_running and name in seats.heard:
         raise refused(found(silent=[name]), node=name)
     if was_running and (refusals := _overridable_refusals(seats, name, params["allow"])):
         raise refused(refusals, node=name, result=common_result(session, seats.look))

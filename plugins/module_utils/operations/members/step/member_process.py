@@ -45,16 +45,12 @@ class MemberProcess:
         """Whether it has answered at the last look."""
         return self.name in Seats(self.session.last).ids
 
-    def _is_heard(self, seats: Seats) -> bool:
-        """Tell whether the leader hears the member, which may be silent only for the controller."""
-        return self.name in map(seats.name, seats.leaders.live)
-
     def refusals(self) -> list[Finding]:
         """Look, and find why it must not stop now. A process without a seat holds nothing."""
         look = self.session.observe()
         seats = Seats(look)
         votes = any(self.name in view.core_nodes for view in look.answering)
-        if not (votes and (self.answers or self._is_heard(seats))):
+        if not (votes and (self.answers or self.name in seats.heard)):
             return []
         refusals = stop_refusals(seats, watch_of(self.session).poll(look), self.name, self.demanded)
         return refusals or migrating(self.session)
@@ -140,7 +136,7 @@ class MemberProcess:
     def end_and(self, service: Mapping[str, Any]) -> Data:
         """Pass the gate, drain the process, and then change its service as ``service`` says."""
         self.session.observe()
-        if not (self.answers or self._is_heard(Seats(self.session.last))):
+        if not (self.answers or self.name in Seats(self.session.last).heard):
             return self.change_service(service)
         self.wait_until_drainable()
         self.pass_gate(service.get("lock"))

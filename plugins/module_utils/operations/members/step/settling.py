@@ -57,8 +57,7 @@ def wait_until_dead(session: Session, name: str) -> None:
 
     def poll() -> Polled:
         seats = Seats(session.observe())
-        heard = {seats.name(node_id) for node_id in seats.leaders.live}
-        has_ended = bool(seats.voters) and name not in heard
+        has_ended = bool(seats.voters) and name not in seats.heard
         return has_ended, f"Waiting for the leader to notice the end of {name}."
 
     waited = session.wait(poll, SEAT_TIMEOUT, longest_pause=SOON)
