@@ -20,11 +20,11 @@ from .steps_left import is_open
 
 
 @once_per_task
-def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
+def results_of(hostvars: Any, host: str) -> Data:
     """See plugins/filter/_results_of.yml."""
     run = RunState(hostvars, host)
     variables = HostVariables(hostvars, host)
-    planned = run.plan.step_of(host, int(play))
+    planned = run.plan.step_of(host)
     return {
         "plan": {"members": members_at_end(run)},
         "is_planned": run.is_planned,

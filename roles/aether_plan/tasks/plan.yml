@@ -24,7 +24,7 @@
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
     to_fence: "{{ ('fence' if ansible_check_mode else 'hand_over') in aether__host_plan.parts }}"
-    trial_seconds: "{{ lookup('pragmatica.aether._variable', 'aether_trial_seconds', default=aether__usual_trial) }}"
+    trial_seconds: "{{ lookup('pragmatica.aether._variable', 'aether_trial_seconds') }}"
     phase: "{{ aether__seen.phase | default('') }}"
     key_role: "{{ 'ADMIN' if aether_change == 'full_restart' else 'OPERATOR' }}"
     on_refusal: report  # until the new hosts are checked, too
@@ -41,7 +41,6 @@
     aether__scaling_changes: [apply, start, add, remove, replace]
     aether__is_scaling_change: "{{ aether_change in aether__scaling_changes or aether_recover | bool }}"
     aether__scales: "{{ aether__is_scaling_change and aether__stage is not defined }}"
-    aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
   run_once: true
   register: aether__plan
 

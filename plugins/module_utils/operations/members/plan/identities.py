@@ -26,8 +26,8 @@ ABOUT_LISTS = {
 # The same if a node answers with it, and so is not counted as a member.
 ABOUT_HEALTH = {
     *("foreign", "wrong_id", "runs_twice", "connected_stranger", "no_cluster", "no_majority"),
-    *("no_quorum", "no_leader", "dead_leader", "lost_hosts", "lost_for_good", "halting"),
-    *("lost_members", "still_alive", "in_between"),
+    *("no_quorum", "no_leader", "dead_leader", "lost_hosts", "halting"),
+    *("still_alive", "in_between"),
 }
 
 
