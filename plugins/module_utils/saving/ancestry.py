@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Callable, Sequence
 
-from .agreement import node_of
+from .april import NODE_OVERRIDE
 from .difference import DEPLOYMENT_NOTE, difference
 from .lineage import Copy, Lineage, Version, merged
 from .saved import Saved
@@ -64,8 +64,8 @@ def has_all_of(present: State, saved: Saved) -> bool:
         return False
     for step in difference(saved.state, present, {}, saved.lost).steps():
         is_saved_setting = step.kind in SETTINGS and step.value is not None
-        # A deployment rewrites its notes, and the node of an override may be gone.
-        may_differ = DEPLOYMENT_NOTE.fullmatch(step.name) or node_of(step.name)[0]
+        # A deployment rewrites its notes, and an override for one node is never restored.
+        may_differ = DEPLOYMENT_NOTE.fullmatch(step.name) or NODE_OVERRIDE.fullmatch(step.name)
         if is_saved_setting and not may_differ:
             return False
     return True

@@ -10,15 +10,17 @@ such a state are restored.
 
 from __future__ import annotations
 
+import re
+
 from ..api.management.settings import OWN_NOTE
 from ..basics.names import base
-from .agreement import node_of
 from .difference import DEPLOYMENT_NOTE
 from .saved import Saved
 from .state import State, dormant
 
 API = "v1"  # in the manifest of such a state
 EXTRA_INSTANCES_NOTE = "aether-extra-instances"
+NODE_OVERRIDE = re.compile(r"node/[^/]+/.+", re.S)  # later versions show none for a single node
 
 
 def restorable_part(saved: Saved) -> State:
@@ -41,4 +43,4 @@ def applications_to_rebuild(saved: Saved) -> list[str]:
 def _is_setting(key: str) -> bool:
     """Tell whether an override is for all nodes, and is no note about an application."""
     is_note = DEPLOYMENT_NOTE.fullmatch(key) or key == EXTRA_INSTANCES_NOTE
-    return not (is_note or key.startswith(OWN_NOTE) or node_of(key)[0])
+    return not (is_note or key.startswith(OWN_NOTE) or NODE_OVERRIDE.fullmatch(key))

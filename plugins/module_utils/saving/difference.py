@@ -135,9 +135,7 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
     # Aether deletes a blueprint without the file that the collection keeps for it.
     leftovers = {("override", note_of(identity)) for identity in absent(saved, now)}
     for kind, (was, there) in parts.items():
-        # Overrides for all nodes come first, because they replace those for one.
-        names = sorted({*was, *there}, key=lambda n: (n.startswith("node/"), n))
-        for name in names:
+        for name in sorted({*was, *there}):
             if (kind, name) in left_out:
                 continue
             values = [part[name] for part in (was, there) if name in part]

@@ -67,7 +67,7 @@ class State:
 
     ``counts``: artifact -> instances wanted now, None if the member hides them.
     ``thresholds``: metric -> (warning, critical), with the defaults. ``levels``: logger -> level.
-    ``overrides``: configuration overrides, None for a value that the API hides (agreement.py).
+    ``overrides``: configuration overrides, None for a value that the API hides.
     ``artifacts``: the JARs that the blueprints need, as far as they are found: (sha1, size).
     ``pauses``: the scheduled tasks that people have paused.
     """

@@ -36,7 +36,6 @@ from ...module_utils.cluster.switchover.plan import (
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
 from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
-from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
 from ..hosts.facts import setting_errors
 from ..hosts.inventory_jar import jar_checksum
@@ -114,7 +113,7 @@ class Planner:
         findings = list(obstacles(self.source, self.target, self.plan.stages, self._ruled.counts))
         findings += self._ruled.refusals
         if self.state:
-            findings += self._unfit_target(self.state)
+            findings += self._unfit_target()
         hours = self.groups.option("aether_window")
         begins = stages.COMPARE in self.plan.stages
         if begins and hours and not window(hours).is_open():
@@ -122,8 +121,8 @@ class Planner:
             findings.append(Finding("window", sentence, "aether_window=''"))
         return list(dict.fromkeys(findings))
 
-    def _unfit_target(self, state: saved.Saved) -> Iterator[Finding]:
-        """Find out why the target's nodes could not start, or would not take the state."""
+    def _unfit_target(self) -> Iterator[Finding]:
+        """Find out why the target's nodes could not start."""
         nodes = self.groups.nodes(self.target.group)
         names = [member["id"] for member in members_of(nodes)]
         for node in nodes:
@@ -137,7 +136,6 @@ class Planner:
                 yield Finding("database", sentence)
             for sentence in databases.get("short", ()):
                 yield Finding("database_connections", f"Both clusters run at once. {sentence}")
-        yield from not_restorable(state.state)
 
     def summary(self) -> list[str]:
         source, target = self.source, self.target

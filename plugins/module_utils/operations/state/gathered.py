@@ -30,7 +30,7 @@ from ...cluster.applications.failures import removed_by_product
 from ...cluster.look import Look
 from ...cluster.report import columns
 from ...saving import saved, stored, tasks
-from ...saving.agreement import agreement, continued
+from ...saving.agreement import agreement
 from ...saving.blueprint_files import after_rollbacks, text_of, whole_file
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
@@ -83,8 +83,8 @@ class Gathered:
         self.difference = Difference()
         if before:
             on_disks = {("artifact", name) for name in self._not_uploaded(before.state)}
-            now = self.since(before.state)
-            self.difference = difference(before.state, now, self.defaults, before.lost | on_disks)
+            left_out = before.lost | on_disks
+            self.difference = difference(before.state, self.state, self.defaults, left_out)
 
     def changes_since_save(self) -> list[str]:
         """Say what people have changed since the state ``before`` was saved.
@@ -227,11 +227,6 @@ class Gathered:
         )
         found = sorted(removed_by_product(self.session.events(), present).items())
         self.removed = [text % (i, e.artifact, e.node, e.reason) for i, e in found]
-
-    def since(self, before: State) -> State:
-        """The state, with the former overrides of nodes that do not tell theirs now."""
-        overrides = continued(self.state.overrides, before.overrides, self.agreed.members)
-        return replace(self.state, overrides=overrides)
 
     def losses(self, files: Collection[str] = (), overrides: Collection[str] = ()) -> list[Finding]:
         if not self.told:

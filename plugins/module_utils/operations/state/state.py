@@ -38,20 +38,19 @@ from ...cluster.members.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar
 from ...host.jars.slice_jar import read_slice
 from ...saving import restart_journal, saved
-from ...saving.april import applications_to_rebuild, restorable_part
+from ...saving.april import NODE_OVERRIDE, applications_to_rebuild, restorable_part
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
-from ...saving.state import Kept, summary, with_counts_up_to
+from ...saving.state import summary, with_counts_up_to
 from ...saving.wanted_counts import with_lowest_counts
 from ..applications.configured import has_backup
 from ..applications.jars import Jars, unlisted_members
 from ..routes import check_routes, read_routing
 from ..session import Session
-from ..via_leader import ask, failing_with, key_refusals, refused, write_through
+from ..via_leader import failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
 from .backup import wait_until_restored
 from .gathered import ALLOWABLE, Gathered, check_source, store
-from .restorable import lost_overrides, too_few_instances
 from .unset_overrides import note_unset, set_unset
 
 ARGUMENT_SPEC: Data = {
@@ -196,7 +195,7 @@ class Restore:
         most = max(0, params["max_instances"])
         state = restorable_part(found)
         state = with_counts_up_to(state, most) if most else state
-        self.of_nodes = sorted(lost_overrides(found.state))
+        self.of_nodes = sorted(filter(NODE_OVERRIDE.fullmatch, found.state.overrides))
         self.to_rebuild = applications_to_rebuild(found)
         # What the user gives is not lost.
         lost = [name for name in found.left_out if name not in params["overrides"]]
@@ -346,7 +345,6 @@ class Restore:
         slices = {artifact for blueprint in blueprints for artifact in blueprint.artifacts}
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
-        refusals += self._too_few_instances(blueprints)
         refusals += unloadable(self._manifests(slices))
         refusals += self._too_many_overrides()
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
@@ -364,14 +362,6 @@ class Restore:
         restored = self.saved.state.overrides
         together = too_many_settings({**present, **restored}, present, restored)
         return together or too_many_settings(self.params["overrides"], {})
-
-    def _too_few_instances(self, blueprints: Sequence[Kept]) -> list[Finding]:
-        """Of the blueprints to apply, if the cluster refuses one of them, too."""
-        dialect = self.session.dialect
-        found = too_few_instances(replace(self.saved.state, blueprints=tuple(blueprints)))
-        texts = (self.saved.text(blueprint.id) for blueprint in blueprints)
-        is_refused = found and any(ask(self.session, dialect.validate, text)[0] for text in texts)
-        return found if is_refused else []
 
     def _manifests(self, slices: set[str]) -> Iterator[Manifest]:
         """Read these slices in their saved JARs, or else in the cluster's, when they are needed."""

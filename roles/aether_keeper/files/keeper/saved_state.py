@@ -42,7 +42,7 @@ class SavedState:
         if not gathered.agreed.is_certain(look.needed):
             self.host.say("Nothing is saved until a majority of members shows the same state.")
             return False
-        shown = gathered.since(copy.state) if copy else gathered.state
+        shown = gathered.state
         if self._shown[0] != digest(shown):
             self._shown = digest(shown), clock()
         seen = keeping.Seen(
