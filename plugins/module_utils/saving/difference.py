@@ -10,7 +10,7 @@ import hashlib
 import os
 import re
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any, Callable, NamedTuple
 
 from ..api.untrusted import printable
@@ -212,20 +212,6 @@ def absent(saved: State, now: State) -> list[str]:
     ]
 
 
-def _is_restored(shown: Kept, saved: Kept, counts: Mapping[str, int]) -> bool:
-    """Whether the cluster has the saved blueprint, perhaps with the lower counts that were saved.
-
-    Scaling down writes a count into its blueprint, and a restore scales down, too.
-    """
-    instances = {part.artifact: part.instances for part in shown.slices}
-    parts = []
-    for part in saved.slices:
-        count = counts.get(part.artifact, part.instances)
-        is_lowered = instances.get(part.artifact) == count < part.instances
-        parts.append(part._replace(instances=count) if is_lowered else part)
-    return is_same(shown, replace(saved, slices=tuple(parts)))
-
-
 def _blueprints(found: Difference, saved: State, now: State, left_out: Names) -> None:
     was, there = ({b.id: b for b in state.blueprints} for state in (saved, now))
     wanted, known = dict(saved.counts or {}), set(was)
@@ -238,7 +224,7 @@ def _blueprints(found: Difference, saved: State, now: State, left_out: Names) ->
         for other in others:
             found.add("no_blueprint", other, {}, there, is_newer=True)
         known.update(others)
-        is_there = mine is not None and _is_restored(mine, blueprint, saved.counts or {})
+        is_there = mine is not None and is_same(mine, blueprint)
         if not is_there:
             found.add("blueprint", name, was, there, is_newer=bool(mine or others))
         if mine and not is_there:

@@ -33,9 +33,7 @@ from ..basics.errors import AetherError, Data
 from ..basics.files import ZIP_ERRORS, sync
 from ..basics.limits import STATE_FILE
 from ..basics.release import MASKS
-from ..cluster.applications.blueprints import from_toml
 from . import stored
-from .blueprint_files import fits, text_of, whole_file
 from .layout import MANIFEST, STATE
 from .lineage import Version
 from .state import State, as_data, dormant, from_data
@@ -96,16 +94,8 @@ class Saved:
         return {name: jar_in(self.path, name) for name in sorted(names)}
 
     def text(self, blueprint: str) -> str:
-        """The blueprint in TOML. Earlier releases wrote minimums that the product refuses."""
-        text = text_in(self.path, blueprint).read_bytes().decode()
-        kept = next(b for b in self.state.blueprints if b.id == blueprint)
-        raised = [part.minimum for part in kept.slices if part.minimum != part.own_minimum]
-        if any("minAvailable = %s\n" % minimum in text for minimum in raised):
-            return whole_file(self.state, kept) or text_of(kept)
-        file = from_toml(text)[0]
-        if file and not fits(file, kept):  # the state was fitted to another cluster
-            return whole_file(self.state, kept) or text
-        return text
+        """Read the file of a blueprint."""
+        return text_in(self.path, blueprint).read_bytes().decode()
 
 
 def without_masks(found: Saved) -> Saved:

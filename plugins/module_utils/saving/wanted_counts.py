@@ -9,11 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from ..basics.errors import Data
-from ..basics.text_files import toml
 from ..cluster.applications.blueprints import FEWEST_INSTANCES
 from ..cluster.look import Look
-from .blueprint_files import from_note, note_of
 from .state import State, declared_counts
 
 
@@ -56,7 +53,7 @@ def with_lowest_counts(state: State) -> State:
 def with_saved_counts(
     shown: State, saved: State, capped: Collection[str], are_moving: bool
 ) -> State:
-    """Give the slices their saved counts and minimums, where the shown ones are temporary.
+    """Give the slices their saved counts, where the shown ones are temporary.
 
     ``capped``: see ``capped_slices``. ``are_moving``: a playbook may change any count again.
     """
@@ -68,31 +65,4 @@ def with_saved_counts(
         if are_moving or (artifact in capped and shown.counts[artifact] <= saved.counts[artifact])
     }
     counts = {**shown.counts, **{artifact: saved.counts[artifact] for artifact in temporary}}
-    blueprints = {blueprint.id: blueprint for blueprint in shown.blueprints}
-    overrides = dict(shown.overrides)
-    for before in saved.blueprints:
-        now = blueprints.get(before.id)
-        if now is None or now.artifacts != before.artifacts or temporary.isdisjoint(now.own):
-            continue
-        changed = {part.artifact for part in set(now.slices) ^ set(before.slices)}
-        note = note_of(before.id)
-        is_same_file = _sections_of(overrides.get(note)) == _sections_of(saved.overrides.get(note))
-        # A blueprint and its kept file must have the same numbers, so both go back or neither.
-        if changed <= temporary and is_same_file:
-            blueprints[before.id] = before
-            overrides.pop(note, None)
-            if note in saved.overrides:
-                overrides[note] = saved.overrides[note]
-    return replace(shown, blueprints=tuple(blueprints.values()), counts=counts, overrides=overrides)
-
-
-def _sections_of(note: str | None) -> Data:
-    """Return a kept file without its numbers. Empty if it has nothing but slices."""
-    file = from_note(note)
-    if not (file and file.more):
-        return {}
-    content: Data = toml.loads(file.text)
-    for entry in content["slices"]:
-        entry.pop("instances", None)
-        entry.pop("minAvailable", None)
-    return content
+    return replace(shown, counts=counts)

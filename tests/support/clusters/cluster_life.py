@@ -67,7 +67,7 @@ class Memory:
     @property
     def state(self):
         blueprints = [
-            Kept(f"org.example:{name}-app:1.0.0", (Part(artifact, self.count),))
+            Kept(f"org.example:{name}-app:1.0.0", (Part(artifact, USUAL_COUNT),))
             for name, artifact in zip(sorted(self.apps), self.slices)
         ]
         levels = {"org.example": str(self.level)} if self.level else {}
