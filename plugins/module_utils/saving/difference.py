@@ -148,21 +148,10 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
     return found
 
 
-def counts_after(step: Step, now: State) -> dict[str, int]:
-    """Return the instances that slices have after a step. 0 removes a slice."""
-    if step.kind == "count":
-        return {step.name: step.value}
-    if step.kind == "no_blueprint":
-        return {a: 0 for kept in now.blueprints if kept.id == step.name for a in kept.artifacts}
-    if step.kind != "blueprint":
-        return {}
-    saved: Kept = step.value
-    names = {base(artifact) for artifact in saved.own}
-    # The product gives each slice that it adds one instance, also if that was scaled since.
-    added = set(saved.dependencies).difference(*(kept.own for kept in now.blueprints))
-    reset = dict.fromkeys(added.intersection(now.counts or ()), 1)
-    replaced = {artifact: 0 for artifact in now.names() if base(artifact) in names}
-    return {**replaced, **reset, **{part.artifact: part.instances for part in saved.slices}}
+def replaced_slices(blueprint: Kept, now: State) -> set[str]:
+    """Name the other versions of a blueprint's slices, which unload when it is applied."""
+    names = set(map(base, blueprint.own))
+    return {artifact for artifact in now.names() if base(artifact) in names} - blueprint.own
 
 
 def overview(steps: Collection[Step]) -> list[str]:

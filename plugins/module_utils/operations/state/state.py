@@ -40,7 +40,7 @@ from ...host.jars.slice_jar import read_slice
 from ...saving import restart_journal, saved
 from ...saving.april import NODE_OVERRIDE, applications_to_rebuild, restorable_part
 from ...saving.blueprint_files import as_released, fits
-from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
+from ...saving.difference import Difference, Step, absent, overview, replaced_slices, slices_of
 from ...saving.state import summary, with_counts_up_to
 from ...saving.wanted_counts import with_lowest_counts
 from ..applications.configured import has_backup
@@ -404,7 +404,7 @@ class Restore:
     def announce_lost_messages(self, step: Step) -> None:
         """A subscriber's running version unloads before the saved one starts."""
         session = self.session
-        replaced = {a for a, count in counts_after(step, self.now.state).items() if not count}
+        replaced = replaced_slices(step.value, self.now.state)
         subscribers = read_routing(session).subscribers if replaced else {}
         topics = {artifact: subscribers[artifact] for artifact in replaced & subscribers.keys()}
         for sentence in lost_messages(topics):
