@@ -553,7 +553,7 @@ def test_config_has_nothing_of_the_file(shows):
     world = formed(config_shows_file=shows)
     with_application(world)
     config = world.get("n2", "/config")
-    assert "scaling-cooldown/" + CART in config and ("app-http.port" in config) == shows
+    assert ("app-http.port" in config) == shows
 
 
 USES = "resource.0.type=SqlConnector\nresource.0.config=database\n"

@@ -12,13 +12,13 @@ from __future__ import annotations
 
 import re
 
-from ..api.management.settings import OWN_NOTE
 from ..basics.names import base
 from .difference import DEPLOYMENT_NOTE
 from .saved import Saved
 from .state import State, dormant
 
 API = "v1"  # in the manifest of such a state
+OWN_NOTE = "scaling-cooldown/"  # begins the overrides that their autoscaler wrote
 EXTRA_INSTANCES_NOTE = "aether-extra-instances"
 NODE_OVERRIDE = re.compile(r"node/[^/]+/.+", re.S)  # later versions show none for a single node
 

@@ -45,8 +45,7 @@ def thresholds(cluster, node="n1"):
 
 
 def overrides(cluster, node="n1"):
-    shown = cluster.get(node, "/config/overrides")
-    return {key: value for key, value in shown.items() if not key.startswith("scaling-cooldown/")}
+    return cluster.get(node, "/config/overrides")
 
 
 def whole(cluster, node="n1"):

@@ -20,7 +20,6 @@ from ..reading import (
 )
 from .blueprints import Blueprints
 from .own_answers import member_name, of_node
-from .settings import without_notes
 
 MOST_ROUTES = 10_000
 MOST_EDGES = 10 * MOST_ROUTES
@@ -33,7 +32,7 @@ class Applications(Blueprints):
 
     def configuration(self, client: Client, endpoint: Endpoint) -> dict[str, str]:
         """The values that a member shows. Raises EndpointTrouble."""
-        found = without_notes(read(client, endpoint, self.CONFIG))
+        found = read(client, endpoint, self.CONFIG)
         return {name: str(found.plain[name]) for name in found.names()}
 
     def served_routes(self, client: Client, endpoint: Endpoint) -> list[Route]:

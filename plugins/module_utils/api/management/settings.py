@@ -9,18 +9,9 @@ from __future__ import annotations
 from ...basics.release import MASKS
 from ...cluster.load.built_in_threshold import without_built_in
 from ..client import Client, Endpoint, Write
-from ..reading import (
-    NUMBER,
-    Entries,
-    Fields,
-    below,
-    read,
-    read_list,
-)
+from ..reading import NUMBER, Entries, below, read, read_list
 from ..untrusted import printable
 
-# The leader adds such an override for each slice that becomes active.
-OWN_NOTE = "scaling-cooldown/"
 # The thresholds of an empty cluster.
 DEFAULT_THRESHOLDS = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.7, 0.85)}
 
@@ -29,7 +20,6 @@ class Settings:
     THRESHOLDS = "/api/v1/thresholds"
     LEVELS = "/api/v1/logging/levels"
     CONFIG = "/api/v1/config"
-    UNSET_NOTE = "aether-unset."  # begins the notes of operations/state/unset_overrides.py
 
     def change_nothing(self) -> Write:
         """The members must agree on it like on any other write."""
@@ -59,11 +49,8 @@ class Settings:
         return "DELETE", below(self.LEVELS, logger), None
 
     def overrides(self, client: Client, endpoint: Endpoint) -> dict[str, str | None]:
-        """Configuration overrides, key -> value, None if it is hidden.
-
-        Without those of the product itself.
-        """
-        found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
+        """Configuration overrides, key -> value, None if it is hidden."""
+        found = read(client, endpoint, self.CONFIG + "/overrides")
         values = {key: found.exact(key) for key in found.names()}
         return {key: None if value in MASKS else value for key, value in values.items()}
 
@@ -101,9 +88,3 @@ class Settings:
     def remove_threshold(self, metric: str) -> Write:
         """An unknown one gives 200, too."""
         return "DELETE", below(self.THRESHOLDS, metric), None
-
-
-def without_notes(shown: Fields) -> Fields:
-    """The product's notes add up with each version, so they do not count for our limit of names."""
-    kept = {key: value for key, value in shown.plain.items() if not key.startswith(OWN_NOTE)}
-    return Fields(kept, shown.source, cleaner=shown.cleaner)

@@ -19,7 +19,6 @@ from functools import partial
 
 from ...api.client import Write
 from ...api.management.scheduled_task import Task
-from ...api.management.settings import OWN_NOTE
 from ...api.untrusted import printable
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
@@ -38,7 +37,7 @@ from ...cluster.members.refusals import unsafe_to_write
 from ...host.jars.archive import UnfitJar
 from ...host.jars.slice_jar import read_slice
 from ...saving import restart_journal, saved
-from ...saving.april import NODE_OVERRIDE, applications_to_rebuild, restorable_part
+from ...saving.april import NODE_OVERRIDE, OWN_NOTE, applications_to_rebuild, restorable_part
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, overview, replaced_slices, slices_of
 from ...saving.state import summary, with_counts_up_to
@@ -258,7 +257,7 @@ class Restore:
         if left.newer:
             yield "The cluster also has newer state:"
             yield from (f"- {step.why}" for step in left.newer)
-        # The first release also named notes of the product, which it writes again by itself.
+        # The first release also named notes of April's autoscaler, which nobody needs.
         lost = [name for name in self.saved.left_out if not name.startswith(OWN_NOTE)]
         lost = [name for name in lost if name not in self.of_nodes]
         if lost:

@@ -11,7 +11,7 @@ from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.operator_warnings import open_warnings
 from ..session import Session
-from ..state.unset_overrides import read_unset
+from ..state.unset_overrides import NOTE, read_unset
 from .attention import flagged
 
 UNSET = (
@@ -32,6 +32,6 @@ def of_warnings(session: Session, look: Look) -> list[Finding]:
 
 def of_unset_overrides(session: Session) -> list[Finding]:
     return [
-        flagged("unset_override", UNSET.format(key=key, note=session.dialect.UNSET_NOTE + key))
+        flagged("unset_override", UNSET.format(key=key, note=NOTE + key))
         for key in map(printable, read_unset(session))
     ]

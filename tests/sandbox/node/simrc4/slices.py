@@ -101,7 +101,6 @@ def _advanced(node: Node, artifact: str, host: str, instance: Table) -> Table:
         return {"state": "ACTIVATING", "since": instance["since"]}
     node.write(routes={**node.state.routes, artifact: loaded["routes"]})
     handlers.register(node, artifact, loaded["bindings"])
-    _note_cooldown(node, artifact)
     return {"state": "ACTIVE", "since": instance["since"]}
 
 
@@ -113,12 +112,6 @@ def _failed(node: Node, artifact: str, host: str, instance: Table, loaded: Table
     is_retried = "retry" in loaded and attempt <= len(PAUSES)
     state = "LOADING" if is_retried else "FAILED"
     return dict(instance, state=state, attempt=attempt, reason=reason)
-
-
-def _note_cooldown(node: Node, artifact: str) -> None:
-    known = node.state.overrides
-    note = {"scaling-cooldown/" + artifact: str(node.milliseconds(node.now))}
-    node.write(overrides={**known, "": {**known.get("", {}), **note}})
 
 
 def _is_held(node: Node, artifact: str) -> bool:

@@ -5,7 +5,6 @@
 """Releases, saved states and keepers on simulated members."""
 
 import zipfile
-from types import SimpleNamespace
 
 import httpx
 import pytest
@@ -256,11 +255,7 @@ def test_nothing_is_restored_while_the_backup_refuses_writes(tmp_path, monkeypat
         assert not cluster.get("n1", "/config/overrides")
 
 
-def test_many_notes_of_the_product_and_a_rejected_stream():
-    notes = {"scaling-cooldown/org.example:cart:1.0.%d" % n: "1" for n in range(1500)}
-    client = SimpleNamespace(read=lambda *_asked: Answer(200, {**notes, "a": "b"}))
-    for question in (API.overrides, API.configuration):
-        assert question(client, SimpleNamespace(url="n1")) == {"a": "b"}
+def test_a_rejected_stream_is_named():
     rejected = [{"field": "[streams.sold]", "message": "no such key"}, 7]
     [sentence] = API.not_bound(Answer(200, {"rejectedStreamBindings": rejected}))
     assert "[streams.sold]" in sentence and sentence.endswith("no such key")
