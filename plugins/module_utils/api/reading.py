@@ -14,7 +14,6 @@ label, and with ``sentence`` if a message quotes it.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, Callable, NamedTuple
 from urllib.parse import quote
@@ -139,11 +138,6 @@ class Fields:
     def objects(self, name: str, most: int = MOST) -> list[Fields]:
         entries = enumerate(self.entries(name, most=most))
         return [self._inside(entry, "%s[%d]" % (name, number)) for number, entry in entries]
-
-    def each(self) -> Iterator[tuple[str, Fields]]:
-        """The entries of a map whose values are objects, by name."""
-        for name in sorted(self.names()):
-            yield name, self.inner(name)
 
     def names(self) -> list[str]:
         """The keys of the object, as the member has them."""

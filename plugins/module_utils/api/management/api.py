@@ -31,10 +31,7 @@ Read = Callable[[Client, Endpoint], Any]
 
 
 class Api(Applications, CounterReads, Repository, Seats, Views):
-    """``TELLS``: what aether_info can gather.
-
-    For "cluster" one member in sync is asked, for "member" each one.
-    """
+    """``TELLS``: what aether_info gathers from one member for the whole cluster."""
 
     NAME = "rc4"
     STATUS = STATUS  # needs a key, if the node has any
@@ -42,14 +39,12 @@ class Api(Applications, CounterReads, Repository, Seats, Views):
     CERTIFICATE = "/api/v1/certificates"
 
     def __init__(self) -> None:
-        self.TELLS: dict[str, tuple[str, Read]] = {
-            "blueprints": ("cluster", self.blueprints),
-            "metrics": ("cluster", self.metrics),
-            "thresholds": ("cluster", self.thresholds),
-            "alerts": ("cluster", self.alerts),
-            "events": ("cluster", self.events),
-            "deployments": ("cluster", self.all_deployments),
-            "certificate": ("member", self.certificate),
+        self.TELLS: dict[str, Read] = {
+            "blueprints": self.blueprints,
+            "thresholds": self.thresholds,
+            "alerts": self.alerts,
+            "events": self.events,
+            "deployments": self.all_deployments,
         }
 
     def alerts(self, client: Client, endpoint: Endpoint) -> Data:

@@ -15,14 +15,7 @@ from ...basics.errors import Data
 from ...basics.names import is_artifact
 from ...cluster.load.counters import Calls, Counters
 from ..client import MAX_ANSWER, Client, Endpoint
-from ..reading import (
-    NUMBER,
-    Entries,
-    Fields,
-    Form,
-    read,
-)
-from ..untrusted import printable
+from ..reading import NUMBER, Fields, Form, read
 from .own_answers import STATUS, member_name, of_node, own_id
 
 NANOSECONDS = 1e9  # of a second
@@ -73,16 +66,9 @@ class CounterReads:
     def read_load(self, client: Client, endpoint: Endpoint) -> Data:
         """Read the member's own gauges: its host's load average, and its heap with garbage."""
         node = of_node(client, endpoint, STATUS, retries=0).node("nodeId")
-        loads = read(client, endpoint, self.METRICS, retries=0).inner("load")
-        return _load(member_name(client, node), loads.inner(node))
-
-    def metrics(self, client: Client, endpoint: Endpoint) -> Entries:
-        """Read the gauges of all nodes."""
-        entries = []
-        for node_id, values in read(client, endpoint, self.METRICS).inner("load").each():
-            load = _load(member_name(client, printable(node_id)), values)
-            entries.append({**load, "heap_used": values.number("heap.used")})
-        return entries
+        values = read(client, endpoint, self.METRICS, retries=0).inner("load").inner(node)
+        gauges = values.pick(NUMBER, cpu="cpu.usage", heap="heap.usage", heap_max="heap.max")
+        return {"node": member_name(client, node), **gauges}
 
 
 def calls_by_slice(invocations: Fields, executions: Mapping[Method, int]) -> dict[str, Calls]:
@@ -127,9 +113,3 @@ def _number(word: bytes) -> float | None:
     except ValueError:
         return None
     return value if COUNTER.fits(value) else None
-
-
-def _load(node: str, values: Fields) -> Data:
-    """Cpu and heap as parts of 1, the largest heap in bytes."""
-    load = values.pick(NUMBER, cpu="cpu.usage", heap="heap.usage", heap_max="heap.max")
-    return {"node": node, **load}

@@ -29,8 +29,8 @@ SHOWS_AFTER = 10.0  # seconds
 
 def read_views(cluster: ScratchCluster) -> str:
     session, api = cluster.session, cluster.session.dialect
-    questions = [read for what, (_scope, read) in api.TELLS.items() if what not in ONLY_SHOWN]
-    questions += [api.glance, api.configuration, api.served_routes, api.schemas]
+    questions = [read for what, read in api.TELLS.items() if what not in ONLY_SHOWN]
+    questions += [api.certificate, api.glance, api.configuration, api.served_routes, api.schemas]
     for name in cluster.nodes:
         for question in questions:
             # Without the time limit of session.ask, because a new cluster may answer "not yet".

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from ...api.deadlines import leave
 from ...api.minting import by_hand, times_of
@@ -27,12 +27,13 @@ SUBSETS = (
 
 def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, list[str]]:
     """(the document, sentences about parts that could not be read and are null)."""
-    tells, states = session.dialect.TELLS, sorted(look.layout.states.items())
+    states = sorted(look.layout.states.items())
     known = {
         "members": cluster_data(look)["members"],
         "lifecycle": [{"node": n, "state": s} for n, s in states] if look.reliable else None,
         "slices": _slices(look) if look.reliable else None,
     }
+    answers, troubles = _ask(session, look, [subset for subset in wanted if subset not in known])
     document: Data = {
         "api": session.dialect.NAME,
         "leader": look.leader,
@@ -41,46 +42,39 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
         "complete": look.holds("complete"),
         "settled": not unsettled(look),
         "can_lose": look.can_lose,
-        **{subset: known[subset] for subset in wanted if subset in known},
+        **{subset: known.get(subset, answers.get(subset)) for subset in wanted},
     }
-    troubles: list[str] = []
-    answering = [view.id for view in look.answering]
-    questions = {
-        subset: tells[subset][1]
-        for subset in wanted
-        if subset not in known and tells[subset][0] == "cluster"
-    }
-    answers, silent = ask_each(session, look.reliable_ids or answering, questions)
-    for subset in wanted:
-        if subset in known:
-            continue
-        document[subset] = answers.get(subset)
-        if not answering:
-            troubles.append("No member answers, so %s could not be read." % subset)
-        elif subset in silent:
-            troubles.append("%s could not be read: %s" % (subset, silent[subset]))
-        elif subset not in questions:
-            told, failed = ask_members(session, answering, tells[subset][1])
-            document[subset] = [{"node": node, **entry} for node, entry in told.items()]
-            troubles += ["%s could not be read: %s" % (subset, why) for why in failed.values()]
-    if document.get("metrics"):
-        leave(3 * SHORT_WINDOW)  # the last poll of a wait has less time than the window
-        loads = {load.node: load for load in measure(session, look, answering, {})}
-        document["metrics"] = [_measured(gauges, loads) for gauges in document["metrics"]]
-        troubles += [f"{n} was not measured: {m.trouble}" for n, m in loads.items() if m.trouble]
     if "certificate" in wanted:
         files = session.client.own_files
         document["own_certificates"] = [{"file": f, **by_hand(times_of(f))} for f in files]
     return document, troubles
 
 
-def _measured(gauges: Data, loads: Mapping[str, Load]) -> Data:
-    """Replace what Aether says of a node with what was measured."""
-    load = loads.get(gauges["node"], Load(gauges["node"]))
-    entry = {**gauges, "cpu": load.cpu, "requests": load.requests, "latency": load.latency}
-    if load.heap is not None and load.heap_max:
-        entry.update(heap=load.heap, heap_used=load.heap * load.heap_max)
-    return rounded(entry)
+def _ask(session: Session, look: Look, subsets: Sequence[str]) -> tuple[Data, list[str]]:
+    """Ask each member for its certificate and its load, and one member for all other parts."""
+    answering = [view.id for view in look.answering]
+    if not answering:
+        return {}, [f"No member answers, so {subset} could not be read." for subset in subsets]
+    tells = session.dialect.TELLS
+    questions = {subset: tells[subset] for subset in subsets if subset in tells}
+    answers, unread = ask_each(session, look.reliable_ids or answering, questions)
+    troubles = [f"{subset} could not be read: {why}" for subset, why in unread.items()]
+    if "certificate" in subsets:
+        told, failed = ask_members(session, answering, session.dialect.certificate)
+        answers["certificate"] = [{"node": node, **entry} for node, entry in told.items()]
+        troubles += [f"certificate could not be read: {why}" for why in failed.values()]
+    if "metrics" in subsets:
+        leave(3 * SHORT_WINDOW)  # the last poll of a wait has less time than the window
+        loads = measure(session, look, answering, {})
+        answers["metrics"] = [_metrics(load) for load in loads]
+        troubles += [f"{one.node} was not measured: {one.trouble}" for one in loads if one.trouble]
+    return answers, troubles
+
+
+def _metrics(load: Load) -> Data:
+    names = ("node", "cpu", "heap", "heap_max", "requests", "latency")
+    heap_used = None if load.heap is None or not load.heap_max else load.heap * load.heap_max
+    return rounded({**{name: getattr(load, name) for name in names}, "heap_used": heap_used})
 
 
 def _slices(look: Look) -> list[Data]:

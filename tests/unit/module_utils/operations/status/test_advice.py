@@ -682,7 +682,7 @@ def certificate_ends(nodes):
     def certificate(_client, endpoint):
         return {"seconds_left": 86400 * (1 if nodes.world.running[endpoint.name] is process else 7)}
 
-    nodes.patches.setitem(API.TELLS, "certificate", ("node", certificate))
+    nodes.patches.setitem(vars(API), "certificate", certificate)
     yield
 
 

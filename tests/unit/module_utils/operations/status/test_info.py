@@ -88,7 +88,7 @@ def test_a_condition_that_is_not_true_or_false_is_an_error(three, condition):
 
 
 def test_a_condition_that_trips_over_what_could_not_be_read_waits_for_it(three, monkeypatch):
-    who, read = API.TELLS["alerts"]
+    read = API.TELLS["alerts"]
     left = [2 * len(three.ids)]  # each poll asks the next member where one cannot tell
 
     def broken(asker, endpoint):
@@ -97,7 +97,7 @@ def test_a_condition_that_trips_over_what_could_not_be_read_waits_for_it(three, 
             raise EndpointTrouble("error", "not now")
         return read(asker, endpoint)
 
-    monkeypatch.setitem(API.TELLS, "alerts", (who, broken))
+    monkeypatch.setitem(API.TELLS, "alerts", broken)
     result = run(info, three, wait_for=["length(alerts.active) == `0`"], timeout=10.0)
     assert result["waited"]["polls"] >= 3 and result["troubles"] == []
     left[0] = 1000

@@ -1,0 +1,3 @@
+---
+minor_changes:
+  - aether_info - ``document.metrics`` lists only the members that answer.
