@@ -11,7 +11,6 @@
         state: restarted
         step: "{{ aether__back.steps[inventory_hostname] }}"
         service:
-          cluster_port: "{{ aether__back.steps[inventory_hostname].port }}"
           identity: "{{ aether__back.steps[inventory_hostname].identity or omit }}"
           timeout: "{{ aether_ready_timeout | default(60) }}"
         members: "{{ aether__back.connection.members }}"

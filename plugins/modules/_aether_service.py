@@ -234,8 +234,10 @@ options:
       - A node that cannot open its cluster port may answer for a moment before it ends.
     type: float
     default: 0.5
-extends_documentation_fragment:
-  - pragmatica.aether.installed_node.ports
+  management_port:
+    description: TCP port of the management API.
+    type: int
+    default: 8080
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -295,7 +297,7 @@ ARGUMENT_SPEC = {
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, report=True),
     **options(purge=False, remove_secrets=False, for_next_start=False),
-    **options(cluster_port=8090, management_port=8080, timeout=30.0, settle=0.5),
+    **options(management_port=8080, timeout=30.0, settle=0.5),
 }
 
 

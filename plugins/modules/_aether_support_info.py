@@ -43,8 +43,10 @@ options:
     description: The file of the cluster's lock.
     type: path
     default: /run/aether.lock
-extends_documentation_fragment:
-  - pragmatica.aether.installed_node.ports
+  management_port:
+    description: TCP port of the management API.
+    type: int
+    default: 8080
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -76,8 +78,7 @@ ARGUMENT_SPEC = {
     "node_id": {"required": True},
     **FOLDERS,
     **options("path", lock_path="/run/aether.lock"),
-    **options(service="aether", other_services=[]),
-    **options(cluster_port=8090, management_port=8080),
+    **options(service="aether", other_services=[], management_port=8080),
 }
 
 
@@ -147,8 +148,7 @@ def main() -> None:
     }
     if is_silent and not module.check_mode:
         files["threads.txt"] = thread_dump(module, main_process(state))
-    wanted = {"node": given["node_id"], "cluster_port": given["cluster_port"]}
-    found = check_start(start, wanted)
+    found = check_start(start, {"node": given["node_id"]})
     redactor = Redactor(secrets)
     folders = [given["data_dir"], given["install_dir"], folder, "/var/log", "/tmp", "/"]
     module.exit_json(

@@ -52,7 +52,7 @@ MEMBER_VARIABLES = (
     "aether_tls",
 )
 # Options of _aether_service that are the same for every task on a host.
-SERVICE_OPTIONS = ("service", "install_dir", "cluster_port", "management_port")
+SERVICE_OPTIONS = ("service", "install_dir", "management_port")
 # Options of modules whose variables have other names than theirs.
 OTHER_NAMES = {
     "group": "aether_user_group",

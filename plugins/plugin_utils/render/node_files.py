@@ -93,7 +93,7 @@ class NodeFiles:
 
     def wanted_start(self) -> Data:
         """aether_node checks that the node has started with this."""
-        return {"cluster_port": self["cluster_port"], "keys": self.has_keys}
+        return {"keys": self.has_keys}
 
     def files(self) -> list[Data]:
         if self.configuration.errors:

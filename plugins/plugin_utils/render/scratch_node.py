@@ -95,8 +95,8 @@ class ScratchNode:
     def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
         """``outcome``: what _aether_scratch returned for the node."""
         node = self.node
-        wanted = {**node.wanted_start(), "node": node.node_id, "peers": self.entries}
-        wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
+        is_open = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
+        wanted = {"node": node.node_id, "open": is_open}
         start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
         found = check_start(start, wanted)
         if outcome["running"] and not outcome["answered"]:

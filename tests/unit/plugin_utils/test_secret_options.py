@@ -116,7 +116,7 @@ def test_the_journal_of_a_node_that_has_ended(tmp_path, monkeypatch):
     lines = ['a.pass = sesame-"1', "Picked up: -Db.pin=4711", "sesame-2 is wrong", "port 4711"]
     monkeypatch.setattr(service, "properties", lambda _module: unit)
     monkeypatch.setattr(service, "journal", lambda *_given: lines)
-    module = SimpleNamespace(params={"cluster_port": 1, "management_port": 1}, no_log_values=set())
+    module = SimpleNamespace(params={"management_port": 1}, no_log_values=set())
     shown = service.last_start(module, 0, 0)["lines"]
     assert shown == ["a.pass = ********", "Picked up: ********", "******** is wrong", "port 4711"]
 

@@ -37,16 +37,11 @@ class Former:
     def peers(self) -> tuple[str, ...]:
         return tuple(entry.partition(":")[0] for entry in self.entries)
 
-    @property
-    def cluster_port(self) -> int:
-        return int(self.entries[self.peers.index(self.node)].rpartition(":")[2])
-
 
 @dataclass(frozen=True)
 class RollbackStep(Step):
     """The start of a node with its previous files."""
 
-    port: int = 0  # of the cluster, in these files
     has_launcher: bool = False  # with these files, it can join a running cluster
     identity: Mapping[str, object] | None = None  # a fresh id and peer list for its unit
 
@@ -70,7 +65,6 @@ def plan_rollback(
         steps.append(
             RollbackStep(
                 **vars(placed),
-                port=former.cluster_port,
                 has_launcher=former.has_launcher,
                 identity=identity if step.action == "form" else None,
             )

@@ -7,7 +7,7 @@
 Pure functions. ``start``: what module _aether_service returned. ``wanted``, of which a missing or
 empty one is not checked:
 
-* ``node``: its id; ``cluster_port``; ``release``: the sha256 of the JAR or its first digits
+* ``node``: its id; ``release``: the sha256 of the JAR or its first digits
 * ``open``: whether the node answers without a key, though it has keys
 """
 
@@ -19,7 +19,6 @@ from itertools import takewhile
 from typing import Any
 
 from ...basics.findings import Finding
-from ..system.ports import GOSSIP_OFFSET
 
 Facts = Mapping[str, Any]
 Journal = Sequence[str]
@@ -79,7 +78,7 @@ def check_start(start: Facts, wanted: Facts) -> list[Finding]:
     of_files = [*_of_placeholders(start, wanted), *_of_release(start, wanted)]
     if not start["running"]:
         return [_ended(start, wanted["node"]), *of_files]
-    return [*of_files, *_of_keys(wanted), *_of_gossip(start, wanted)]
+    return [*of_files, *_of_keys(wanted)]
 
 
 def placeholders(text: str) -> list[str]:
@@ -142,18 +141,4 @@ def _of_keys(wanted: Facts) -> Iterator[Finding]:
             "%s answers without an API key, though keys are configured. %s"
             % (wanted["node"], CLOSE_API),
             evidence="a read without a key was answered",
-        )
-
-
-def _of_gossip(start: Facts, wanted: Facts) -> Iterator[Finding]:
-    gossip = start.get("gossip") or {}
-    if gossip.get("held_by") == "other":
-        port = wanted.get("cluster_port", 8090) + GOSSIP_OFFSET
-        yield Finding(
-            "gossip_port_taken",
-            "%s runs without its gossip port, and notices late when members die: UDP %d on its host"
-            " is in use by %s. Stop that process, or choose another aether_cluster_port. Then"
-            " restart the node."
-            % (wanted["node"], port, gossip.get("holder") or "another process"),
-            evidence=str(gossip),
         )

@@ -25,7 +25,6 @@ from ..config.sections import settings_in
 from ..config.startup import placeholders
 from ..system.liveness import reacts
 from ..system.machine import cores, read_text
-from ..system.ports import GOSSIP_OFFSET
 from ..system.process import Process, config_in, jar_in, management_port_in, processes
 from ..system.sockets import listening
 from ..system.systemd import read_environment, read_options
@@ -165,21 +164,13 @@ def _in_files(command: Sequence[str]) -> list[str]:
     return read_options("\n".join(map(read_text, paths)))
 
 
-def _held(use: Mapping[str, Any]) -> dict[str, str]:
-    if use["state"] != "other":
-        return {"held_by": "nobody" if use["state"] == "free" else "service", "holder": ""}
-    # Only root sees the process.
-    held_by = "other" if use["pid"] else "unknown"
-    return {"held_by": held_by, "holder": "%(process)s (%(pid)d)" % use}
-
-
 def last_start(module: Any, timeout: float, settle: float) -> Data:
     """What module _aether_service returns as ``start``.
 
     Waits up to ``timeout`` seconds until the node answers on its management port or has ended, and
     ``settle`` seconds after that. The journal comes without the secrets of the node.
     """
-    unit, port = wait(module, timeout, settle), module.params["cluster_port"]
+    unit = wait(module, timeout, settle)
     command, running = command_of(unit), not ended(unit)
     is_listening = use_of("tcp", _management_port(module, unit), unit)["state"] == "service"
     jar, digest = jar_of(module, unit, command)
@@ -189,7 +180,6 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
         "running": running,
         "exit_code": exit_code(unit),
         "listening": running and is_listening,
-        "gossip": _held(use_of("udp", port + GOSSIP_OFFSET, unit)),
         "lines": scrubbed(lines, secrets_of_node(unit)),
         "load": os.getloadavg()[0],
         "cores": cores(),

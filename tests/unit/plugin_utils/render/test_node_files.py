@@ -83,7 +83,7 @@ def test_a_step_gets_its_files_from_the_inventory():
     prepared = refusing(action("aether_node").prepared)
     given = prepared({"name": "n1", "step": STEP}, here)
     assert "-Xmx1g" in given["service"]["files"][0]["content"]
-    assert given["step"]["wanted"]["cluster_port"] == 8090
+    assert list(given["step"]["wanted"]) == ["keys"]
     assert prepared({"name": "n1"}, here) == {"name": "n1"}
     wrong = Inventory({**known, "aether_config": {"cluster": {"nodes": 4}}}, templated)
     with pytest.raises(AnsibleError, match="nothing was written: .*cluster.nodes is not possible"):

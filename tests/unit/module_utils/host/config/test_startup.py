@@ -17,12 +17,11 @@ from support.clusters.fakes import parameters
 
 SHA = "0123456789ab" + "c" * 52
 GOOD = {"running": True, "lines": ["Failed to connect to n2-1, will retry"], "sha256": SHA}
-TAKEN = {"gossip": {"held_by": "other", "holder": "socat (812)"}}
 TOML = 'a = 1\n[tls]\ncluster_secret = "${env:AETHER_CLUSTER_SECRET}"\n# b = "${C}"\n'
 
 
 def findings(start, **wanted):
-    usual = {"node": "n1", "release": SHA[:12], "cluster_port": 22010}
+    usual = {"node": "n1", "release": SHA[:12]}
     return check_start({**GOOD, **start}, {**usual, **wanted})
 
 
@@ -30,13 +29,6 @@ def test_a_placeholder_that_is_taken_literally_names_the_line():
     assert placeholders(TOML) == ["line 3: cluster_secret = ${env:AETHER_CLUSTER_SECRET}"]
     (finding,) = findings({"placeholders": placeholders(TOML)})
     assert finding.code == "config_dropped" and "line 3" in finding.sentence
-
-
-def test_a_taken_gossip_port_names_the_port_and_who_has_it():
-    (finding,) = findings(TAKEN)
-    assert "UDP 22110" in finding.sentence and "socat (812)" in finding.sentence
-    for held_by in ("nobody", "unknown", "service"):
-        assert findings({"gossip": {"held_by": held_by}}) == []
 
 
 def test_another_release_is_told_by_its_checksum():
@@ -67,12 +59,12 @@ def test_the_end_of_a_process_has_a_reason(code, lines, part):
 @pytest.mark.parametrize(
     ("runs", "codes"),
     [
-        (True, ["config_dropped", "wrong_release", "api_open", "gossip_port_taken"]),
+        (True, ["config_dropped", "wrong_release", "api_open"]),
         (False, ["exited", "config_dropped", "wrong_release"]),
     ],
 )
 def test_all_findings_come_together(runs, codes):
-    start = {**TAKEN, "running": runs, "placeholders": placeholders(TOML), "sha256": "f" * 64}
+    start = {"running": runs, "placeholders": placeholders(TOML), "sha256": "f" * 64}
     assert [finding.code for finding in findings(start, open=True)] == codes
 
 
@@ -106,8 +98,8 @@ def test_an_open_api_is_noticed_before_there_is_a_leader(cluster):
 def test_a_node_that_does_not_answer_is_judged_by_its_host(cluster):
     cluster.kill("n1")
     assert not verify(cluster, {}, timeout=0.1, keys=True)
-    with pytest.raises(AetherError, match="without its gossip port"):
-        verify(cluster, TAKEN, timeout=0.1)
+    with pytest.raises(AetherError, match="runs another version"):
+        verify(cluster, {}, timeout=0.1, release="f" * 12)
     began = time.monotonic()
     with pytest.raises(AetherError, match="does not run"):
         verify(cluster, {"running": False})
