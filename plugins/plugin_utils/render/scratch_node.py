@@ -19,12 +19,7 @@ from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
 from ...module_utils.cluster.members.launch_rules import founding
 from ...module_utils.cluster.members.member_step import MemberStep
-from ...module_utils.host.config.startup import (
-    GUARDED_PATH,
-    KEY_DEMANDED,
-    check_start,
-    placeholders,
-)
+from ...module_utils.host.config.startup import GUARDED_PATH, KEY_DEMANDED, check_start
 from ..inventory.variables import Variables
 from .node_files import NodeFiles
 from .units import HARDENING, unit
@@ -96,9 +91,7 @@ class ScratchNode:
         """``outcome``: what _aether_scratch returned for the node."""
         node = self.node
         is_open = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
-        wanted = {"node": node.node_id, "open": is_open}
-        start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
-        found = check_start(start, wanted)
+        found = check_start(outcome, {"node": node.node_id, "open": is_open})
         if outcome["running"] and not outcome["answered"]:
             text = "%s runs, but has not answered on its management port within %g s."
             found.append(Finding("no_answer", text % (self.name, node["ready_timeout"])))

@@ -235,7 +235,8 @@ def _error(name: str, value: Any) -> str:
         )
     text = "\n".join(map(str, parts))
     is_unknown = name.startswith(OF_SLICES)
-    if "${" in text and not is_unknown:
+    is_password_of_slice = is_unknown and is_hidden(name) and variable(name)  # may have any text
+    if "${" in text and not is_password_of_slice:
         return "has a placeholder, which Aether does not replace. Give the value itself"
     if CREDENTIALS.search(text) and not is_hidden(name):
         return (

@@ -22,7 +22,6 @@ from ...basics.findings import Finding
 
 Facts = Mapping[str, Any]
 Journal = Sequence[str]
-PLACEHOLDER = re.compile(r"^\s*([A-Za-z0-9_.-]+)\s*=.*?(\$\{[^}]*\})")
 GUARDED_PATH = "/api/v1/cluster/membership"  # a node answers it itself, and only with a key
 CLOSE_API = (
     "Aether has one security mode for both ports. Set aether_app_access to api_key: routes that a"
@@ -75,19 +74,10 @@ KEY_DEMANDED = (401, 403)
 
 def check_start(start: Facts, wanted: Facts) -> list[Finding]:
     """Return what is wrong with a start, the first to fix first."""
-    of_files = [*_of_placeholders(start, wanted), *_of_release(start, wanted)]
+    of_release = _of_release(start, wanted)
     if not start["running"]:
-        return [_ended(start, wanted["node"]), *of_files]
-    return [*of_files, *_of_keys(wanted)]
-
-
-def placeholders(text: str) -> list[str]:
-    """``line N: key = ${…}`` for every placeholder in an aether.toml.
-
-    The product does not replace them.
-    """
-    found = [(number, PLACEHOLDER.match(line)) for number, line in enumerate(text.splitlines(), 1)]
-    return ["line %s: %s = %s" % (number, *match.groups()) for number, match in found if match]
+        return [_ended(start, wanted["node"]), *of_release]
+    return [*of_release, *_of_keys(wanted)]
 
 
 def message_of(journal: Journal, line: str) -> str:
@@ -108,18 +98,6 @@ def _ended(start: Facts, node: str) -> Finding:
     text = "%s does not run after its start (exit code %s). Its journal says: %s. %s"
     text %= (node, start.get("exit_code"), message_of(journal, cause) or "nothing", remedy)
     return Finding("exited", text, evidence=cause)
-
-
-def _of_placeholders(start: Facts, wanted: Facts) -> Iterator[Finding]:
-    unread = "; ".join(start.get("placeholders") or ())
-    if unread:
-        yield Finding(
-            "config_dropped",
-            "%s does not replace the placeholders in its configuration (%s). Remove these lines,"
-            " and set AETHER_CLUSTER_SECRET or AETHER_API_KEYS in the environment of the service."
-            % (wanted["node"], unread),
-            evidence=unread,
-        )
 
 
 def _of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:

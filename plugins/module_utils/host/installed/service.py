@@ -22,7 +22,6 @@ from ...api.redaction import (
 from ...basics.errors import Data
 from ...basics.waiting import SOON, wait_until
 from ..config.sections import settings_in
-from ..config.startup import placeholders
 from ..system.liveness import reacts
 from ..system.machine import cores, read_text
 from ..system.process import Process, config_in, jar_in, management_port_in, processes
@@ -174,7 +173,6 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
     command, running = command_of(unit), not ended(unit)
     is_listening = use_of("tcp", _management_port(module, unit), unit)["state"] == "service"
     jar, digest = jar_of(module, unit, command)
-    config = config_in(command)
     lines = journal(module, unit["InvocationID"])
     return {
         "running": running,
@@ -185,6 +183,5 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
         "cores": cores(),
         "jar": jar,
         "sha256": digest,
-        "config": config,
-        "placeholders": placeholders(read_text(config)),
+        "config": config_in(command),
     }

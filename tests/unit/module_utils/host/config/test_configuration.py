@@ -83,6 +83,7 @@ def test_a_secret_with_line_breaks_is_in_the_private_file():
         ({"app-http": {"forward_timeout": "soon"}}, "a time such as 5s"),
         ({"cluster": {"ports": {"management_protocol": "h3"}}}, "Use h1 or both"),
         ({"app": {"x": "${env:HOME}"}}, "placeholder"),
+        ({"database": {"host": "${env:DB}"}}, "placeholder"),
         ({"app": {"x": None}}, "no value"),
         ({"app": {"x": [{"a": 1}]}}, "or a list of these"),
         ({"app": {"url": "http://joe:pw@host/"}}, "every API key could read it"),

@@ -8,7 +8,7 @@ import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.startup import check_start, placeholders
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.startup import check_start
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import start as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
@@ -17,18 +17,11 @@ from support.clusters.fakes import parameters
 
 SHA = "0123456789ab" + "c" * 52
 GOOD = {"running": True, "lines": ["Failed to connect to n2-1, will retry"], "sha256": SHA}
-TOML = 'a = 1\n[tls]\ncluster_secret = "${env:AETHER_CLUSTER_SECRET}"\n# b = "${C}"\n'
 
 
 def findings(start, **wanted):
     usual = {"node": "n1", "release": SHA[:12]}
     return check_start({**GOOD, **start}, {**usual, **wanted})
-
-
-def test_a_placeholder_that_is_taken_literally_names_the_line():
-    assert placeholders(TOML) == ["line 3: cluster_secret = ${env:AETHER_CLUSTER_SECRET}"]
-    (finding,) = findings({"placeholders": placeholders(TOML)})
-    assert finding.code == "config_dropped" and "line 3" in finding.sentence
 
 
 def test_another_release_is_told_by_its_checksum():
@@ -59,12 +52,12 @@ def test_the_end_of_a_process_has_a_reason(code, lines, part):
 @pytest.mark.parametrize(
     ("runs", "codes"),
     [
-        (True, ["config_dropped", "wrong_release", "api_open"]),
-        (False, ["exited", "config_dropped", "wrong_release"]),
+        (True, ["wrong_release", "api_open"]),
+        (False, ["exited", "wrong_release"]),
     ],
 )
 def test_all_findings_come_together(runs, codes):
-    start = {"running": runs, "placeholders": placeholders(TOML), "sha256": "f" * 64}
+    start = {"running": runs, "sha256": "f" * 64}
     assert [finding.code for finding in findings(start, open=True)] == codes
 
 
