@@ -5,3 +5,6 @@ removed_features:
   - >-
     The error code ``config_dropped``. A placeholder in the sections ``database`` and ``scheduling``
     of ``aether_config`` is refused before a node starts, like any other.
+  - >-
+    A new node's repository is no longer linked with ``~/.m2/repository`` of its user. Existing
+    links keep working.

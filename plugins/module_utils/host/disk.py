@@ -48,7 +48,7 @@ class Disk(JarFolder):
         found = {}
         for artifact in artifacts:
             with suppress(OSError, UnfitJar), as_user(self._owner):
-                found[artifact] = _only_manifests(self._present() / path_of(artifact))
+                found[artifact] = _only_manifests(Path(self.path, path_of(artifact)))
         return found
 
     def journal(self, text: str, lines: int) -> str:

@@ -7,13 +7,10 @@
 from __future__ import annotations
 
 import base64
-import getpass
 import json
 import os
-import shutil
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import obstacles
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import pack
 
 
@@ -189,35 +186,13 @@ def test_directories_are_made_and_removed(machine):
     assert not machine.run(files=[releases], absent=[str(old)], report=False)[0]["changed"]
 
 
-def test_a_node_keeps_the_maven_repository_that_it_had(machine, monkeypatch):
+def test_a_link_to_a_repository_that_is_gone_becomes_a_folder(machine):
     repository = machine.file("data/repository", None, directory=True)
     (machine.folder / "data").mkdir()
-    user, home = "~" + getpass.getuser(), machine.folder / "home"
-    former = str(home / ".m2" / "repository")
-    monkeypatch.setattr(os.path, "expanduser", lambda p: former if p == user + "/.m2/repository" else p)
-    monkeypatch.setattr(obstacles, "HIDDEN", ())
-    (home / ".m2" / "repository" / "org").mkdir(parents=True)
-    for changed in (["repository"], []):
-        assert names(machine.run(files=[repository], report=False)[0]) == changed
-    assert (machine.folder / "data" / "repository" / "org").is_dir()
-    shutil.rmtree(home / ".m2")
+    (machine.folder / "data" / "repository").symlink_to(machine.folder / "gone")
     for changed in (["repository"], []):
         assert names(machine.run(files=[repository], report=False)[0]) == changed
     assert (machine.folder / "data" / "repository").is_dir()
-
-
-def test_a_node_gets_no_maven_repository_that_its_service_cannot_see(machine, monkeypatch):
-    """Such as that in the home of a user who also builds there."""
-    former = machine.folder / "home" / "repository"
-    former.mkdir(parents=True)
-    (machine.folder / "data").mkdir()
-    expand = os.path.expanduser
-    monkeypatch.setattr(
-        os.path, "expanduser", lambda p: str(former) if str(p).endswith("/.m2/repository") else expand(p)
-    )
-    monkeypatch.setattr(obstacles, "HIDDEN", (os.path.realpath(machine.folder / "home"),))
-    machine.run(files=[machine.file("data/repository", None, directory=True)], report=False)
-    assert not (machine.folder / "data" / "repository").is_symlink()
 
 
 @pytest.mark.lengthy

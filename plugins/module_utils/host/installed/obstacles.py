@@ -54,7 +54,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
     folders = [given[name] for name in FOLDERS]
     program = shutil.which(given["java"], path=COMMANDS)
     used = [*folders, program] if program else folders
-    hidden = [path for path in used if not is_seen(path, given["service"])]
+    hidden = [path for path in used if not _is_seen(path, given["service"])]
     text = "%s is in a folder that the service of the node cannot see. Use a path such as /opt."
     found = [
         *not_root(),
@@ -68,7 +68,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [obstacle._asdict() for obstacle in dict.fromkeys(found)]
 
 
-def is_seen(path: str, service: str) -> bool:
+def _is_seen(path: str, service: str) -> bool:
     """Whether the service sees the path. A drop-in of the administrator may change that."""
     settings = Path("%s/%s.service.d" % (UNITS, service)).glob("*.conf")
     text = "".join(read_text(str(path)) for path in settings)

@@ -24,15 +24,13 @@ from ...api.redaction import without_credentials
 from ...basics.errors import with_code
 from ...basics.files import read_json, replacing
 from ...basics.options import options, required
-from ..jars.shared_jars import IN_HOME, repositories, separate
+from ..jars.shared_jars import separate
 from ..notes import pending_files
 from ..notes.notes import FORMER
 from ..system.machine import read_text
 from ..system.shared_file import with_lines
 from ..system.systemd import without_value
-from ..system.unit import UNIT
 from ..system.writable import why_no_file
-from .obstacles import is_seen
 from .ownership import change_owner, files_of_node, owner_of
 from .program_folder import shared_program_folder, subfolders
 from .running import text_of
@@ -142,7 +140,6 @@ class WrittenFiles:
         self.changed: list[str] = []
         self.diffs: list[dict[str, str]] = []
         self.replaced: dict[str, File | None] = {}
-        self.is_new = not os.path.exists(UNIT % module.params["service"])
 
     def write_all(self) -> None:
         files = list(unpacked(self.given["files"]))
@@ -272,26 +269,11 @@ class WrittenFiles:
                 return
             if os.path.islink(path):  # to a folder that somebody has removed
                 os.unlink(path)
-            in_home = os.path.expanduser(f"~{file['owner']}{IN_HOME}")
-            if _is_repository(file) and self.may_link_to(in_home):
-                os.symlink(in_home, path)
-                self.separate_jars(path)
-            else:
-                os.makedirs(path)
+            os.makedirs(path)
         elif _is_repository(file) and self.is_real and _has_owners(file):
             _follow_user(file)
         if not os.path.islink(path):
             self.set_attributes(file)
-
-    def may_link_to(self, in_home: str) -> bool:
-        """Whether the node keeps its user's repository, which it reads without -Dmaven.repo.local.
-
-        A new node beside another one starts empty, because they share that user.
-        """
-        service = self.given["service"]
-        if self.is_new and any(other.service != service for other in repositories()):
-            return False
-        return os.path.isdir(in_home) and is_seen(in_home, service)
 
     def separate_jars(self, repository: str) -> None:
         """The node reads the same JARs afterwards, so this is no reason for a restart."""

@@ -71,11 +71,11 @@ class JarFolder:
     def inspect_jars(self, artifacts: Iterable[str]) -> dict[str, JarFacts]:
         """Those that the node can read. A new host has none, and no user."""
         found = {}
-        if os.path.isdir(self._present()):
+        if os.path.isdir(self.path):
             with as_user(self._owner):
                 for artifact in artifacts:
                     with suppress(OSError):
-                        found[artifact] = facts_of(self._present() / path_of(artifact))
+                        found[artifact] = facts_of(Path(self.path, path_of(artifact)))
         return found
 
     def survey(self) -> dict[str, JarFacts]:
@@ -109,7 +109,7 @@ class JarFolder:
         copied = 0
         for number, (artifact, file) in enumerate(files.items()):
             with as_user(self._owner):
-                source = (self._present() / path_of(artifact)).open("rb")
+                source = (Path(self.path) / path_of(artifact)).open("rb")
             with source:
                 size = os.fstat(source.fileno()).st_size
                 if copied and copied + size > BATCH:
@@ -152,29 +152,14 @@ class JarFolder:
                 return pwd.getpwuid(number).pw_name
         return self.user
 
-    @property
-    def _in_home(self) -> Path:
-        """Where a node looks that an earlier release of the collection has started."""
-        return Path(self.path).parent / ".m2" / "repository"
-
-    def _present(self) -> Path:
-        return Path(self.path) if os.path.isdir(self.path) else self._in_home
-
     def _create(self) -> None:
-        """The folder and that in the user's home are one."""
-        folder, in_home = Path(self.path), self._in_home
+        folder = Path(self.path)
         if folder.is_symlink() and not folder.exists():
             raise OSError(
                 f"{folder} is a link to {folder.readlink()}, which does not exist."
                 " Restore that folder, or remove the link"
             )
-        if not folder.exists() and in_home.is_dir():
-            folder.symlink_to(in_home.relative_to(folder.parent))
         folder.mkdir(exist_ok=True)
-        home = Path(pwd.getpwuid(os.geteuid()).pw_dir)
-        if home == folder.parent and not in_home.parent.exists():
-            in_home.parent.mkdir()
-            in_home.symlink_to(folder)
 
 
 def _is_slice(jar: Path) -> bool:

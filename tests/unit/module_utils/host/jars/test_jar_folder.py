@@ -55,14 +55,6 @@ def test_root_has_only_the_rights_of_the_node_there(tmp_path):
     assert os.geteuid() == 0
 
 
-def test_the_repository_of_a_node_that_an_earlier_release_has_started(folder):
-    former = Path(folder.path).parent / ".m2" / "repository"
-    former.mkdir(parents=True)
-    store(folder, CART, b"jar")
-    assert (former / PLACE).read_bytes() == b"jar"
-    assert os.listdir(former.parent) == ["repository"]
-
-
 def test_only_what_nobody_needs_is_old(folder, tmp_path):
     slice_jar(tmp_path / "slice.jar", CART)
     names = ["org.example:%s:1.0.0" % name for name in ("runs", "saved", "new", "old")]

@@ -15,10 +15,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
-    obstacles,
-    written_files,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import written_files
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import shared_jars
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import (
     JarFolder,
@@ -69,7 +66,7 @@ class Pair:
         """Write the unit and the repository, as the step of a play does."""
         common = {"archive": None, "secret_content": None, "shared": False}
         common.update(owner=USER, group=GROUP)
-        unit = {"path": written_files.UNIT % name, "directory": False, "content": self.unit(name)}
+        unit = {"path": shared_jars.UNIT % name, "directory": False, "content": self.unit(name)}
         folder = {"path": str(self.host.root / "lib" / name / "repository"), "directory": True}
         files = [{**common, **unit}, {**common, **folder}]
         module = SimpleNamespace(
@@ -86,8 +83,6 @@ class Pair:
 @pytest.fixture
 def pair(host, monkeypatch):
     made = Pair(host)
-    monkeypatch.setattr(written_files, "UNIT", shared_jars.UNIT)
-    monkeypatch.setattr(obstacles, "HIDDEN", ())
     in_home = {f"~{USER}/.m2/repository": str(made.in_home)}
     monkeypatch.setattr(os.path, "expanduser", lambda path: in_home.get(path, path))
     return made
@@ -164,14 +159,6 @@ def test_a_new_second_node_gets_an_empty_folder(pair):
     pair.write_files("green")
     assert not pair.green.is_symlink()
     assert os.listdir(pair.green) == []
-
-
-def test_a_second_node_that_read_the_home_gets_a_copy(pair):
-    unit = pair.host.root / "units/green.service"
-    unit.write_text(shared_jars.OPTION.sub("", unit.read_text()))
-    pair.write_files("green")
-    assert not pair.green.is_symlink()
-    assert (pair.green / PLACE).read_bytes() == pair.jar
 
 
 def test_deploy_heals_a_link_that_leads_nowhere(pair):
