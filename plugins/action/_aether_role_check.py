@@ -35,7 +35,6 @@ IN_TEMPLATES = re.compile(
     r"aether_(user|(config|data|download|install|keeper)_dir|(keeper_)?service_name|keeper|restore"
     r"|java_(install|package|version)|package_timeout|lock\w*|reboot\w*)"
 )
-LOCKING_ROLES = ("aether_lock", "aether_plan", "aether_roll")
 JAR = ("aether_jar", "aether_jar_url", "aether_release")
 
 load_for_workers()  # each role begins here
@@ -106,7 +105,6 @@ class ActionModule(ActionBase):
         yield from self._out_of_scope(scope)
         yield from self._missing()
         translation.correct_forms()
-        yield from self._unknown_group(translation)
         translation.translate_values(self._variables.host, names)
         translation.translate_instance(self._variables.host)
         for (_host, name), value in translation.values.items():
@@ -136,19 +134,12 @@ class ActionModule(ActionBase):
         hosts = in_play_order(self._inventory.variable("ansible_play_hosts"))
         return [host for host in hosts if host in self._inventory.hosts]
 
-    def _unknown_group(self, translation: Translation) -> Iterator[str]:
-        """Only in the inventory can aether_group still mean the Unix group, and be translated."""
-        group = self._inventory.variable("aether_group")
-        locks = self._role in LOCKING_ROLES and value_of("aether_lock", self._variables)
-        is_translated = (self._variables.host, "aether_group") in translation.values
-        if locks and group and group not in self._inventory.groups and not is_translated:
-            yield _no_hosts(group)
-
     def _missing(self) -> Iterator[str]:
         role, variables = self._role, self._variables
         locks = role == "aether_lock" and value_of("aether_lock", variables)
         if (locks or role in CLUSTER_ROLES) and not self._inventory.hosts:
-            yield _no_hosts(self._inventory.group)
+            advice = "Put the members into it, or name their group in aether_group."
+            yield _refusal(f"The group {self._inventory.group} has no host. {advice}", "no_hosts")
         if role == "aether_install" and not any(map(variables.get, JAR)):
             yield _refusal("Set aether_jar, or aether_jar_url with aether_jar_sha256.", "jar")
         installs = role == "aether_install" and not variables.get("aether_release")
@@ -167,11 +158,6 @@ def _without_facts(inventory: Inventory) -> Iterator[str]:
         facts = raw_variables(inventory.hostvars, host).get("ansible_facts") or {}
         if "module_setup" not in facts and uses_facts(host, inventory.hostvars, change=True):
             yield host
-
-
-def _no_hosts(group: str) -> str:
-    advice = "Put the members into it, or name their group in aether_group."
-    return _refusal(f"The group {group} has no host. {advice}", "no_hosts")
 
 
 def _refusal(text: str, code: str = "bad_inventory") -> str:
