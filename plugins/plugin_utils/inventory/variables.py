@@ -50,18 +50,10 @@ FACTS = re.compile(
     r"|nodename|(eth|en|bond|br|vlan|team)\w*)"
 )
 NOT_GATHERED = "uses facts of the host, which were not gathered"
-# A sign in an error of Ansible, which may have the value -> what is wrong.
-CAUSES = {
-    r"lookup": (
-        "Its lookup fails: the controller lacks the file, the command or the plugin. Begin a"
-        " relative path with the variable inventory_dir"
-    ),
-    r"is undefined|has no attribute": (
-        "It names a variable that is not set. If it is no template, as in a password with braces,"
-        " write: !unsafe 'VALUE'"
-    ),
-    "": "If it is none, as in a password with braces, write: !unsafe 'VALUE'",
-}
+BROKEN_TEMPLATE = (
+    "It may name a variable that is not set, or a lookup may fail: begin a relative path with"
+    " inventory_dir. If it is no template, as in a password with braces, write: !unsafe 'VALUE'"
+)
 # Variables that are, or may have, a secret. No message shows a value of theirs.
 SECRET = re.compile(
     r"secret|key|pass|token|_env|overrides|config|header|options|url|copy|cert|check_path"
@@ -476,8 +468,7 @@ class HostVariables(UserDict[str, Any]):
         if re.search("decrypt|vault secret", why, re.I):
             return f"is encrypted{where}. Give the right password with --ask-vault-pass"
         where += " (%s)" % text if text and not is_secret(name) else ""
-        cause = next(cause for sign, cause in CAUSES.items() if re.search(sign, why, re.I))
-        return "has a template%s that Ansible cannot read. %s" % (where, cause)
+        return f"has a template{where} that Ansible cannot read. {BROKEN_TEMPLATE}"
 
 
 def wrong_variables(hosts: Iterable[HostVariables], names: Iterable[str]) -> list[str]:

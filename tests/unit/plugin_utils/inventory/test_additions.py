@@ -80,9 +80,9 @@ def test_tasks_that_read_a_variable_themselves_get_its_value_but_no_secret_is_se
 @pytest.mark.parametrize(
     ("template", "cause"),
     [
-        ("{{ lookup('file', 'Xy7.txt') }}", "Its lookup fails"),
-        ("{{ lookup('pipe', 'exit 1 # Xy7') }}", "Its lookup fails"),
-        ("{{ vault_Xy7 }}", "It names a variable that is not set"),
+        ("{{ lookup('file', 'Xy7.txt') }}", "a lookup may fail"),
+        ("{{ lookup('pipe', 'exit 1 # Xy7') }}", "a lookup may fail"),
+        ("{{ vault_Xy7 }}", "a variable that is not set"),
         ("Xy7{{", "!unsafe"),
     ],
 )
