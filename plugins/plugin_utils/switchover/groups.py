@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterator, Mapping
-from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
@@ -75,10 +74,7 @@ class Groups:
             yield "Name both clusters: -e aether_from=GROUP -e aether_to=GROUP."
         for name, group in (("aether_from", self.source), ("aether_to", self.target)):
             if not self.hosts(group):
-                others = self.inventory.groups.keys() - {group}
-                similar = get_close_matches(group.lower(), sorted(others), 1)
-                hint = f" Did you mean {similar[0]}?" if similar else ""
-                yield f"{name} is {group}, but the inventory has no hosts in such a group.{hint}"
+                yield f"{name} is {group}, but the inventory has no hosts in such a group."
         if self.source == self.target:
             yield f"aether_from and aether_to are both {self.source}. Name two groups."
         for name in filter(given_by_command, NOT_FOR_SWITCHOVER):

@@ -75,7 +75,7 @@ def test_a_role_does_not_use_the_service_of_the_other_instance():
     ("given", "words"),
     [
         ({"aether_to": ""}, "Name both clusters"),
-        ({"aether_to": "Gren"}, "Did you mean green?"),
+        ({"aether_to": "Gren"}, "aether_to is Gren, but the inventory has no hosts"),
         ({"aether_from": "green"}, "are both green"),
         ({"aether_from": "all"}, "g1 is in both"),
         ({"ansible_play_hosts_all": ["g1"]}, "without --limit"),
