@@ -134,18 +134,17 @@ class OperationAction(ActionBase):
         self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
     ) -> Data:
         via = via_of(inventory) if needs_cluster(operation) else ""
-        here = partial(self._run_on_way, via, operation, arguments, inventory, task_vars)
-        there = partial(self._run_via, via, arguments, inventory)
         is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
         if self.is_sent and (is_member or not via):
             return self.run_on_host(RemoteHost(self, task_vars), arguments)
-        if not via:
-            return here()
-        if self.is_sent or can_only_ask_there(inventory, via, arguments):
-            return there()
-        if not all(self._is_here(path) for path in self.files_to_read(arguments)):
-            return there()
-        return here()
+        if via and (
+            self.is_sent
+            or can_only_ask_there(inventory, via, arguments)
+            or not all(map(self._is_here, self.files_to_read(arguments)))
+        ):
+            host = other_host(self, variables_to_connect(self, inventory, via), as_root=False)
+            return self.run_on_host(host, arguments)
+        return self._run_on_way(via, operation, arguments, inventory, task_vars)
 
     def _complete(self, given: Data, operation: Any, inventory: Inventory) -> Data:
         """The arguments with connection options from the environment, else from the inventory.
@@ -258,13 +257,10 @@ class OperationAction(ActionBase):
             return self._run_here(operation, arguments, inventory, task_vars)
         with closing(way_of(self, inventory, via, self._progress)) as way, taking(way):
             outcome = self._run_here(operation, arguments, inventory, task_vars)
-        if via and kind_of_failure(outcome) == OUT_OF_REACH:  # as for any task on that host
+        kind = (outcome.get("failure") or {}).get("kind")
+        if via and kind == OUT_OF_REACH:  # as for any task on that host
             outcome["unreachable"] = outcome.pop("failed")
         return outcome
-
-    def _run_via(self, via: str, arguments: Data, inventory: Inventory) -> Data:
-        host = other_host(self, variables_to_connect(self, inventory, via), as_root=False)
-        return self.run_on_host(host, arguments)
 
     def _is_here(self, path: str) -> bool:
         try:
@@ -278,7 +274,3 @@ def options_of_environment(action: ActionBase) -> Data:
     environment = {**os.environ, **environment_of(action)}
     values = {option: environment.get(environment_name(option)) for option in CONNECTION_SPEC}
     return {option: value for option, value in values.items() if value}
-
-
-def kind_of_failure(outcome: Data) -> str:
-    return str((outcome.get("failure") or {}).get("kind", ""))
