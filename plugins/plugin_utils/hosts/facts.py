@@ -14,6 +14,7 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
 from ..ansible_compat.running_task import running_task
+from ..inventory.backup_option import backup_of
 from ..inventory.cluster import (
     Inventory,
     cluster_name,
@@ -29,7 +30,7 @@ from ..inventory.variables import (
     value_of,
     wrong_variables,
 )
-from ..render.node_files import has_own_backup, node_findings
+from ..render.node_files import node_findings
 from ..render.wanted_node import wanted_node
 from ..run_state import HostResults
 from .identity_gate import own_names
@@ -120,7 +121,7 @@ def _for_later_steps(variables: HostVariables, has_graceful_step: bool) -> Data:
         "keeper_answers_locally": bool(HostResults(variables).running_keeper),
         "check_problem": check_problem(variables),
         "keeps_states": value_of("aether_keeper", variables),
-        "has_own_backup": has_own_backup(variables),
+        "has_own_backup": backup_of(variables) is not None,
         "accepted": _accepted(variables),
         "runs_tasks_first": any(map(variables.get, own_tasks)),
     }

@@ -19,7 +19,6 @@ from ansible.utils.vars import merge_hash
 from ...module_utils.api.admin_key import admin_key
 from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.data.own_backup import enabled_backup
 from ...module_utils.cluster.members.launch_rules import SIZES
 from ...module_utils.cluster.members.member_step import MemberStep
 from ...module_utils.cluster.members.plan import Start, Step
@@ -194,13 +193,6 @@ def databases_of(variables: Variables) -> list[Database]:
     names = ("aether_config", "aether_host_config", "aether_extra_env")
     config, of_host, environment = (value_of(name, variables) for name in names)
     return databases(merge_hash(config, of_host), environment)
-
-
-def has_own_backup(variables: Variables) -> bool:
-    """Tell whether Aether itself backs up the state on this node."""
-    names = ("aether_config", "aether_host_config", "aether_extra_env")
-    config, of_host, environment = (value_of(name, variables) for name in names)
-    return enabled_backup(merge_hash(config, of_host).get("backup"), environment) is not None
 
 
 def app_roles(api_key: Mapping[str, Any]) -> str:

@@ -18,6 +18,7 @@ from ...module_utils.cluster.switchover.checks import collisions
 from ...module_utils.cluster.switchover.sides import Request, SideHost
 from ...module_utils.host.system.ports import GOSSIP_OFFSET
 from ...module_utils.saving.fingerprint import checksum
+from ..inventory.backup_option import backup_of
 from ..inventory.cluster import Inventory, member_of
 from ..inventory.cluster_group import GROUP, given_by_command
 from ..inventory.controller_files import HOOKS
@@ -158,24 +159,17 @@ def side_host(node: HostVariables) -> SideHost:
     gossip_port = value_of("aether_cluster_port", node) + GOSSIP_OFFSET
     claims[str(gossip_port)] = "aether_cluster_port"
     heap = value_of("aether_heap", node)
+    address = member_of(node)["address"]
     return SideHost(
         name=node.host,
-        address=member_of(node)["address"],
+        address=address,
         heap_mb=int(heap[:-1]) * (1024 if heap.endswith("g") else 1),
         claims=claims,
         has_keeper=has_keeper,
         has_hooks=all(node.get(name) for name in HOOKS),
         has_jar=any(node.get(name) for name in ("aether_jar", "aether_jar_url", "aether_release")),
-        backups=_backups(node),
+        backups=repositories(backup_of(node), address),
     )
-
-
-def _backups(node: HostVariables) -> frozenset[str]:
-    section: dict[str, object] = {}
-    for name in ("aether_config", "aether_host_config"):
-        given = value_of(name, node).get("backup")
-        section.update(given if isinstance(given, Mapping) else {})
-    return repositories(section, value_of("aether_extra_env", node), member_of(node)["address"])
 
 
 def _file_checksum(path: str) -> str:

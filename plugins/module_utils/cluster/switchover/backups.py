@@ -8,19 +8,15 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Mapping
 
-from ..data.own_backup import enabled_backup
+from ..data.own_backup import OwnBackup
 
 # What may stand before the path of a git remote: scheme, user, host and port.
 REMOTE = re.compile(r"(?:\w[\w+]*://)?(?:[^/]*@)?([^/:]*)(?::\d+(?=/))?[:/]?(.*)", re.S)
 
 
-def repositories(
-    section: Mapping[str, object], environment: Mapping[str, object], address: str
-) -> frozenset[str]:
+def repositories(backup: OwnBackup | None, address: str) -> frozenset[str]:
     """Name the repositories of a node, so that two spellings of one are equal."""
-    backup = enabled_backup(section, environment)
     if backup is None:
         return frozenset()
     found = set()
