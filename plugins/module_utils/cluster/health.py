@@ -147,18 +147,6 @@ class Health:
         return shown[weights.index(max(weights))] if shown else None
 
     @cached_property
-    def numbers_are_split(self) -> bool:
-        """Whether members want other numbers of the same slices, and no majority agrees.
-
-        Writes that cross may leave them so. No member has lost anything then,
-        so all count as in sync. The leader's numbers are those that run.
-        """
-        shown = self.reference.evidence if self.reference else ()
-        names = dict(shown).keys()
-        alike = [v.evidence for v in self.answering if dict(v.evidence).keys() == names]
-        return alike.count(shown) < self.needed <= len(alike)
-
-    @cached_property
     def views_with_state(self) -> list[View]:
         """Views of the members that are in sync: they show the same state as the reference."""
         return [v for v in self.answering if self.reference and not self.differences(v)]
@@ -173,8 +161,6 @@ class Health:
             return []
         known = [v.id for v in self.answering if v.id in self.reference.lifecycle]
         evidence = {what for what, _value in {*view.evidence} ^ {*self.reference.evidence}}
-        if self.numbers_are_split:
-            evidence -= _wanted_slices(view) & _wanted_slices(self.reference)
         return ["lifecycle of %s" % i for i in known if i not in view.lifecycle] + sorted(evidence)
 
     # --- who leads
@@ -319,8 +305,3 @@ class Health:
     @property
     def state_evidence(self) -> str:
         return "compared" if self.reference and self.reference.evidence else "none"
-
-
-def _wanted_slices(view: View) -> set[str]:
-    """The names of the evidence that is about wanted numbers."""
-    return {what for what, _value in view.evidence if what.startswith("slice ")}

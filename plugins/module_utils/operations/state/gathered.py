@@ -71,8 +71,7 @@ class Gathered:
         self._hides_tasks = False
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = [trouble.of(member) for member, trouble in silent.items()]
-        told = self.told if source else self._with_leaders_numbers()
-        self.agreed = agreement(told, self.defaults, source, look.healthy, look.needed)
+        self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
         former = before.state.artifacts if before else ()
         names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
@@ -95,18 +94,6 @@ class Gathered:
         found = self.difference.without_counts()
         missing = [step for step in found.missing if step.kind != "artifact"]
         return replace(found, missing=missing).sentences()
-
-    def _with_leaders_numbers(self) -> Mapping[str, State]:
-        """What each member shows. Where no majority agrees on the numbers, the leader's count."""
-        leader = self.told.get(self.look.leader or "")
-        if not (leader and self.look.numbers_are_split):
-            return self.told
-        return {
-            member: replace(state, counts=leader.counts, blueprints=leader.blueprints)
-            if member in self.look.with_state
-            else state
-            for member, state in self.told.items()
-        }
 
     def _not_uploaded(self, before: State) -> set[str]:
         """The saved JARs that the cluster's repository need not have: the disks have them."""

@@ -66,13 +66,13 @@ def test_one_member_alone_does_not_change_the_majority(sizes, needed):
 @pytest.mark.parametrize(
     ("second", "third", "in_sync"),
     [
-        (wanting(2), wanting(3), THREE),
+        (wanting(2), wanting(3), ("n1",)),
         (wanting(1), wanting(3), ("n1", "n2")),
-        (wanting(2), gone("n3"), ("n1", "n2")),
-        (wanting(2), wanting(2, "slice tax"), ("n1", "n2")),
+        (wanting(2), gone("n3"), ("n1",)),
+        (wanting(1), wanting(1, "slice tax"), ("n1", "n2")),
     ],
 )
-def test_other_counts_are_in_sync_only_while_no_majority_agrees(second, third, in_sync):
+def test_a_member_with_other_counts_is_out_of_sync(second, third, in_sync):
     assert look_at(n1=wanting(1), n2=second, n3=third).with_state == in_sync
 
 

@@ -224,10 +224,9 @@ def test_members_that_disagree(full, tmp_path, monkeypatch):
     assert failing(save, full, "u", source="n9").kind == "bad_input"
 
 
-@pytest.mark.parametrize(("second", "kept"), [(4, ["n1", "n2", "n3"]), (3, ["n1", "n2"])])
 @pytest.mark.lengthy
-def test_without_a_majority_for_a_count_the_leaders_is_saved(full, monkeypatch, second, kept):
-    counts = {"n1": 3, "n2": second, "n3": 5}
+def test_the_count_of_the_majority_is_saved(full, monkeypatch):
+    counts = {"n1": 3, "n2": 3, "n3": 5}
     read_view = API.read_view
 
     def differing(client, endpoint):
@@ -238,7 +237,7 @@ def test_without_a_majority_for_a_count_the_leaders_is_saved(full, monkeypatch, 
 
     monkeypatch.setitem(vars(API), "read_view", differing)
     done = save(full)
-    assert (done["cluster"]["leader"], done["members"]) == ("n1", kept)
+    assert (done["cluster"]["leader"], done["members"]) == ("n1", ["n1", "n2"])
     assert read(full).state.counts[CART] == 3
 
 
