@@ -168,7 +168,7 @@ class Views(Blueprints, Handlers):
         others = [self.alert_levels(client, endpoint), self.levels(client, endpoint)]
         seen = [status.text("leader"), sorted(peers_in(status)), wanted, instance_count, others]
         seen += [self._sizes(client, endpoint), self.overrides(client, endpoint)]
-        tasks = self.scheduled_tasks(client, endpoint) or {}
+        tasks = self.scheduled_tasks(client, endpoint)
         seen.append(sorted(task for task, is_paused in tasks.items() if is_paused))
         return json.dumps(seen, sort_keys=True)
 

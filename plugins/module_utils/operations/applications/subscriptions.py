@@ -84,7 +84,7 @@ def _read_listed(session: Session, kind: str) -> set[Task] | None:
     api = session.dialect
     question = api.consumers if kind == CONSUMER else api.scheduled_tasks
     told, silent = ask_members(session, session.last.reliable_ids, question)
-    if silent or None in told.values():
+    if silent:
         return None
     return set[Task]().union(*told.values())
 

@@ -68,7 +68,6 @@ class Gathered:
         self.removed: list[str] = []
         self.without_jar: list[str] = []
         self._jars: Jars | None = None
-        self._hides_tasks = False
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = [trouble.of(member) for member, trouble in silent.items()]
         self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
@@ -155,9 +154,7 @@ class Gathered:
         shown = dialect.documents(client, endpoint, sorted(view.blueprints))
         levels = dialect.state_levels(client, endpoint).items()
         listed = dialect.scheduled_tasks(client, endpoint) if view.targets else {}
-        if listed is None:
-            self._hides_tasks = True
-        paused = frozenset(task for task, is_paused in (listed or {}).items() if is_paused)
+        paused = frozenset(task for task, is_paused in listed.items() if is_paused)
         overrides = as_state(dialect.overrides(client, endpoint))
         pauses = paused - tasks.from_note(overrides)
         overrides.pop(tasks.STANDBY_NOTE, None)
@@ -245,8 +242,6 @@ class Gathered:
             % (", ".join(other["members"]), "; ".join(other["difference"]))
             for other in self.agreed.others
         ]
-        if self._hides_tasks:
-            others.append("The API does not list scheduled tasks, so their pauses are unknown.")
         return " ".join(filter(None, [text, *others, self.tie(), *self.removed]))
 
     def result(self, text: str = "", **more: Any) -> Data:

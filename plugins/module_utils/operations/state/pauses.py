@@ -19,7 +19,7 @@ from ..session import Session
 from ..via_leader import ask, write_through
 
 
-def read_tasks(session: Session) -> Mapping[Task, bool] | None:
+def read_tasks(session: Session) -> Mapping[Task, bool]:
     return ask(session, session.dialect.scheduled_tasks)
 
 
@@ -39,7 +39,7 @@ def end_standby(session: Session) -> set[Task]:
     """Resume the tasks that the standby has paused, and return them. Raises AetherError."""
     noted = _noted(session)
     listed = read_tasks(session) if noted else {}
-    paused = noted if listed is None else {task for task in noted if listed.get(task)}
+    paused = {task for task in noted if listed.get(task)}
     resume(session, paused)
     _note(session, ())
     return paused
@@ -57,7 +57,7 @@ def _set_paused(session: Session, tasks: Collection[Task], paused: bool) -> None
     for task in sorted(tasks):
 
         def took_effect(task: Task = task) -> bool:
-            return (read_tasks(session) or {}).get(task) == paused
+            return read_tasks(session).get(task) == paused
 
         why = f"{task.in_words} must be paused" if paused else f"{task.in_words} must run"
         write_through(session, session.dialect.set_paused(task, paused), why, took_effect)

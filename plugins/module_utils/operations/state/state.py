@@ -416,7 +416,7 @@ class Restore:
         if not self.unpaused:
             return
         with suppress(AetherError):
-            listed = self.unpaused.keys() & (pauses.read_tasks(self.session) or {}).keys()
+            listed = self.unpaused.keys() & pauses.read_tasks(self.session).keys()
             for task in sorted(listed):
                 pauses.pause(self.session, [task])
                 step = self.unpaused.pop(task)

@@ -49,7 +49,7 @@ def clear(params: Options, session: Session) -> Data:
         return not names, f"{group} still has {names}"
 
     _require_within(session, is_empty, EMPTY_WITHIN)
-    tasks = pauses.read_tasks(session) or {}
+    tasks = pauses.read_tasks(session)
     pauses.resume(session, [task for task, is_paused in tasks.items() if is_paused])
     return {"msg": f"{group} is empty."}
 

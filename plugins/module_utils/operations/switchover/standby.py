@@ -17,27 +17,22 @@ def pause_tasks(params: Options, session: Session) -> Data:
     """A failure is a warning: it must not keep the traffic from leaving a broken cluster."""
     expected = Expected(**params["expected"])
     try:
-        problem = _pause_all(session, params["source_state"])
+        _pause_all(session, params["source_state"])
     except AetherError as error:
-        problem = error.message
-    if not problem:
-        return {"msg": f"{expected.group} runs no task that a standby can pause."}
-    warning = f"The scheduled tasks of {expected.group} may run in standby. {problem}"
-    return {"msg": warning, "warnings": [warning]}
+        warning = f"The scheduled tasks of {expected.group} may run in standby. {error.message}"
+        return {"msg": warning, "warnings": [warning]}
+    return {"msg": f"{expected.group} runs no task that a standby can pause."}
 
 
-def _pause_all(session: Session, source: Fingerprint) -> str:
-    """Return why that is impossible. A new version of a slice gets the pauses of the source."""
+def _pause_all(session: Session, source: Fingerprint) -> None:
+    """Pause the running tasks. A new version of a slice gets the pauses of the source."""
     session.observe()
     tasks = pauses.read_tasks(session)
-    if tasks is None:
-        return "Its API does not list them."
     of_source = {task.in_any_version for task in paused_in(source)}
     lasting = {task for task in tasks if task.in_any_version in of_source}
     running = {task for task, is_paused in tasks.items() if not is_paused}
     pauses.pause(session, lasting & running)
     pauses.pause_for_standby(session, running - lasting)
-    return ""
 
 
 def resume_tasks(params: Options, session: Session) -> Data:

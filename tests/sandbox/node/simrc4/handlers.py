@@ -66,6 +66,4 @@ def _set_paused(node: Node, names: tuple[str, ...], paused: bool) -> Table:
 
 
 def _listed(node: Node, prefix: str) -> list[Table]:
-    if not node.switches.lists_handlers:
-        raise Failure(404, "File not found")
     return [entry for name, entry in sorted(node.state.handlers.items()) if name.startswith(prefix)]

@@ -33,7 +33,6 @@ class Switches:
     remembers_dead: bool = True  # False: it forgets a member a minute after its death
     leader_in_lifecycle: bool = False
     loses_consumers: bool = True
-    lists_handlers: bool = True
     open_without_app_port: bool = False
     blank_role_is_core: bool = False
     keeps_surplus: bool = False  # a node without a seat is not drained

@@ -7,13 +7,18 @@
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import (
+    Answer,
+    EndpointTrouble,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
     subscriptions,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
+    pauses,
     settings,
     state,
     threshold,
@@ -80,28 +85,32 @@ def test_a_lost_consumer_is_named_until_the_advice_is_followed(tmp_path, has_dis
 
 
 @pytest.mark.lengthy
-def test_a_release_without_the_lists_loses_nothing_and_that_is_said(tmp_path):
-    with FiveMembers(tmp_path, lists_handlers=False).start_all() as cluster:
+def test_unreadable_lists_lose_nothing_and_that_is_said(tmp_path, monkeypatch):
+    def unreadable(_client, _endpoint):
+        raise EndpointTrouble("error", "it fails")
+
+    with FiveMembers(tmp_path).start_all() as cluster:
         release(cluster)
+        for question in ("consumers", "scheduled_tasks"):
+            monkeypatch.setitem(vars(API), question, unreadable)
         sentences, said = lost(cluster, cluster.hosts)
         assert not sentences
         assert "The scheduled tasks are not checked: not every member lists them." in said
 
 
-@pytest.mark.parametrize(
-    ("document", "expected"),
-    [
-        ({"activeTimers": 0}, {}),
-        ({"activeTimers": 2}, None),
-        ({"activeTimers": 0, "entries": [{}]}, None),
-        ({"tasks": [{"slice": CART}]}, None),
-        ({}, None),
-        ([], None),
-    ],
-)
-def test_another_form_is_not_taken_for_an_empty_list(document, expected):
+def listed_in(document):
     client = SimpleNamespace(read=lambda *_asked, **_options: Answer(200, document, ""))
-    assert API.scheduled_tasks(client, SimpleNamespace(url="n1")) == expected
+    return API.scheduled_tasks(client, SimpleNamespace(url="n1"))
+
+
+def test_an_empty_list_of_tasks_is_left_out():
+    assert listed_in({"activeTimers": 0}) == {}
+
+
+@pytest.mark.parametrize("document", [{"tasks": [{"slice": CART}]}, []])
+def test_another_form_is_not_taken_for_an_empty_list(document):
+    with pytest.raises(EndpointTrouble, match="wrong data"):
+        listed_in(document)
 
 
 def pause_by_hand(cluster, method="bill"):
@@ -137,15 +146,17 @@ def test_a_pause_outlasts_a_full_restart(tmp_path):
 
 
 @pytest.mark.lengthy
-def test_without_the_list_nothing_fails_and_each_step_says_so(tmp_path):
+def test_pauses_that_fail_end_no_step_and_each_says_so(tmp_path, monkeypatch):
+    def unreadable(_session):
+        raise AetherError("no_member_answers", "No member answers.")
+
     with Members(tmp_path).start_all() as cluster:
         release(cluster)
         pause_by_hand(cluster)
         path = save(cluster, "state")
-        cluster.start_all().switch_all(lists_handlers=False)
+        cluster.start_all()
+        monkeypatch.setattr(pauses, "read_tasks", unreadable)
         assert "could not be paused: bill of cart" in cluster.task(state, path=path)["msg"]
-        again = cluster.task(state, state="saved", path=str(tmp_path / "again"))
-        assert "their pauses are unknown" in again["msg"]
         assert "may run in standby" in cluster.task(side, check="paused")["warnings"][0]
         assert not cluster.task(side, check="resumed")["changed"]
 
