@@ -21,7 +21,6 @@ from pathlib import Path
 from aether.basics.checksums import checksum_of
 from aether.cluster.applications.blueprints import coordinate_findings
 from aether.host.jars.jar_folder import JarFolder, path_of
-from aether.host.jars.shared_jars import separate
 from aether.saving import april, saved, stored
 
 FORM = {"artifacts": {str: {"sha1": str}}}
@@ -46,10 +45,6 @@ def main(path: str) -> str | None:
     """Returns why a JAR could not be written."""
     config = json.loads(Path(path).read_text(encoding="utf-8"))
     folder = JarFolder(config["jars"], config["user"], config["folder"])
-    try:
-        separate(folder.path)
-    except OSError as error:
-        return str(error)
     for artifact, sha1, file in saved_jars(config["folder"], config["cluster"]):
         if os.path.exists(os.path.join(folder.path, path_of(artifact))):
             continue

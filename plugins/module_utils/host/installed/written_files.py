@@ -24,7 +24,6 @@ from ...api.redaction import without_credentials
 from ...basics.errors import with_code
 from ...basics.files import read_json, replacing
 from ...basics.options import options, required
-from ..jars.shared_jars import separate
 from ..notes import pending_files
 from ..notes.notes import FORMER
 from ..system.machine import read_text
@@ -147,8 +146,6 @@ class WrittenFiles:
             self.refuse_obstacle(file)
         for archive in (file for file in self.given["files"] if file.get("exclusive")):
             self.refuse_shared_folder(archive)
-        for file in filter(_is_repository, files):
-            self.separate_jars(file["path"])  # while the unit names the user who can read them
         for path in outdated_programs(self.given["files"]):
             self.replace(path, None)  # first, so that a run that is interrupted comes back
         for file in files:
@@ -274,15 +271,6 @@ class WrittenFiles:
             _follow_user(file)
         if not os.path.islink(path):
             self.set_attributes(file)
-
-    def separate_jars(self, repository: str) -> None:
-        """The node reads the same JARs afterwards, so this is no reason for a restart."""
-        try:
-            if self.is_real:
-                separate(repository)
-        except OSError as error:
-            message = f"{error}. Fix that, and run the playbook again."
-            self.module.fail_json(msg=with_code(message, "path"))
 
     def write(self, file: File) -> None:
         path, secret = file["path"], file["secret_content"]

@@ -23,7 +23,7 @@ from typing import TypedDict
 from ...basics.checksums import checksum_of
 from ..system.file_access import as_user, hand_over, write_whole
 from .archive import DEPENDENCIES, UnfitJar, opened
-from .shared_jars import is_shared, separate
+from .shared_jars import is_shared
 
 COPIED = ".copied"  # beside a JAR that the collection has copied; its time is that of the last use
 SPARE = 3600  # seconds; what was copied within them may be released next
@@ -91,7 +91,6 @@ class JarFolder:
 
     def store_jars(self, files: Mapping[str, str], checksums: Mapping[str, str]) -> None:
         """Both are by artifact. Each JAR is there whole, or not at all."""
-        separate(self.path)
         umask = os.umask(0o022)  # the keeper reads them, as another user
         try:
             for artifact, file in files.items():
@@ -124,8 +123,7 @@ class JarFolder:
 
         Others may have put JARs there, too, and a node may have loaded any library.
         """
-        separate(self.path)
-        if is_shared(self.path):  # by the administrator; the other node may need any JAR
+        if is_shared(self.path):  # the other node may need any JAR
             return
         states = []  # only root can read them
         for state in Path(self.saved).rglob("state.json"):

@@ -37,7 +37,7 @@ from ..installed.ownership import (
     inside,
 )
 from ..installed.running import ENVIRONMENT_FILES
-from ..jars.shared_jars import Repository, links_to, repositories
+from ..jars.shared_jars import repositories
 from ..notes.notes import IN_MEMORY
 from ..system.machine import read_text
 from ..system.process import processes
@@ -66,7 +66,6 @@ class Part:
     again. ``folders``: they go if nothing is left in them. ``stays``: what else stays, in words;
     ``named``: the paths in these. ``facts``: they tell to which cluster the service belongs.
     ``jars``: the node's repository, from which saved states get the JARs that they lack.
-    ``linked``: repositories of other nodes that are links to this node's. They get a copy first.
     ``filter_files``: those of the node's packet filter, whose table goes with them.
     """
 
@@ -83,7 +82,6 @@ class Part:
     named: list[str] = field(default_factory=list)
     facts: Data = field(default_factory=dict)
     jars: str = ""
-    linked: list[Repository] = field(default_factory=list)
     filter_files: list[str] = field(default_factory=list)
 
 
@@ -100,11 +98,7 @@ class Installation:
             if is_own(units[name])
             for folder in _folders_of(self.others[name])
         }
-        self.repositories = [
-            repository.path
-            for repository in repositories()
-            if repository.service not in leaving and not repository.is_linked_to_home
-        ]
+        self.repositories = [path for name, path in repositories().items() if name not in leaving]
         self.mounts = [line.split()[1] for line in read_text("/proc/self/mounts").splitlines()]
 
     def node(self, service: str, given: Mapping[str, Any], loaded_unit: str = "") -> Part:
@@ -130,11 +124,6 @@ class Installation:
         if not (part.has_unit or releases):
             return part
         part.files += self.take(part, data, own)
-        part.linked = links_to(data + "/repository")
-        part.stays += [
-            f"the JARs of the service {other.service}, which are copied to {other.path}"
-            for other in part.linked
-        ]
         shared = self.take(part, config, inside(config, *ENVIRONMENT_FILES))
         part.shared = [path for path in shared if with_lines(read_text(path), "").strip()]
         part.files += [path for path in shared if path not in part.shared]

@@ -50,11 +50,6 @@ def stop(module: Any, service: str) -> None:
 def remove(module: Any, part: Part) -> None:
     """Its service is stopped. Ends the module if something cannot be removed."""
     try:
-        for repository in part.linked:
-            repository.replace_link()
-    except OSError as error:
-        _fail(module, str(error))
-    try:
         remove_filter(module, part.service)
         _remove_paths(part.files)
         for move in part.set_aside.values():

@@ -2,16 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Nothing that one node of a host writes or deletes reaches the JARs of the other."""
+"""Nothing that one node of a host deletes reaches the JARs that the other reads."""
 
 from __future__ import annotations
 
-import errno
 import grp
 import os
 import pwd
 import shutil
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -123,7 +121,6 @@ CHANGES = {
     "uninstall": lambda pair: removal.remove(pair.host.module, pair.host.node()),
     "purge": lambda pair: removal.purge(pair.host.module),
     "cleanup": lambda pair: pair.folder(pair.blue).clean_jars([]),
-    "other content": lambda pair: store(pair.folder(pair.blue), CART, b"other"),
     "step": lambda pair: pair.write_files("aether"),
 }
 
@@ -134,24 +131,20 @@ def test_the_second_node_keeps_its_jars(pair, layout, change):
     layout(pair)
     CHANGES[change](pair)
     assert (pair.green / PLACE).read_bytes() == pair.jar
-    assert not pair.green.is_symlink()
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_the_first_node_keeps_its_jars(pair, layout):
     layout(pair)
     pair.folder(pair.green).clean_jars([])
-    assert not (pair.green / PLACE).exists()
     assert (pair.blue / PLACE).read_bytes() == pair.jar
 
 
-def test_uninstall_names_the_copy_and_removes_the_whole_data_folder(pair):
-    as_0_7_0_left_it(pair)
-    part = pair.host.node()
-    assert f"the JARs of the service green, which are copied to {pair.green}" in part.stays
-    assert pair.green.is_symlink()
-    removal.remove(pair.host.module, part)
-    assert not pair.blue.parent.exists()
+def test_a_second_node_that_reads_the_home_keeps_its_jars(pair):
+    unit = pair.host.root / "units/green.service"
+    unit.write_text(shared_jars.OPTION.sub("", unit.read_text()))
+    CHANGES["uninstall"](pair)
+    assert (pair.in_home / PLACE).read_bytes() == pair.jar
 
 
 def test_a_new_second_node_gets_an_empty_folder(pair):
@@ -159,14 +152,6 @@ def test_a_new_second_node_gets_an_empty_folder(pair):
     pair.write_files("green")
     assert not pair.green.is_symlink()
     assert os.listdir(pair.green) == []
-
-
-def test_deploy_heals_a_link_that_leads_nowhere(pair):
-    as_0_7_0_left_it(pair)
-    shutil.rmtree(pair.blue.parent)
-    (pair.host.root / "units/aether.service").unlink()
-    store(pair.folder(pair.green), CART, b"jar")
-    assert (pair.green / PLACE).read_bytes() == b"jar"
 
 
 def test_the_link_of_an_administrator_to_a_missing_disk_stays(pair):
@@ -186,32 +171,3 @@ def test_a_folder_that_the_administrator_shares_loses_nothing(pair, way, change)
         pair.write_unit("green", [f"-Dmaven.repo.local={folder}"])
     CHANGES[change](pair)
     assert (folder / PLACE).read_bytes() == pair.jar
-
-
-def test_nothing_is_removed_if_the_copy_fails(pair, monkeypatch):
-    def full_disk(*unused):
-        raise OSError(errno.ENOSPC, "No space left on device")
-
-    def fail_json(msg):
-        raise SystemExit(msg)
-
-    as_0_7_0_left_it(pair)
-    before = pair.host.files()
-    monkeypatch.setattr(shared_jars, "write_whole", full_disk)
-    pair.host.module.fail_json = fail_json
-    with pytest.raises(SystemExit, match="green shares its JARs.*No space left"):
-        CHANGES["uninstall"](pair)
-    assert pair.host.files() == before
-    assert (pair.green / PLACE).exists()
-
-
-@pytest.mark.parametrize("has_link", [True, False])
-def test_an_interrupted_copy_is_finished(pair, has_link):
-    copy = Path(f"{pair.green}.new")
-    shutil.copytree(pair.blue, copy)
-    if has_link:
-        as_0_7_0_left_it(pair)
-        (copy / PLACE).unlink()
-    pair.write_files("green")
-    assert (pair.green / PLACE).read_bytes() == pair.jar
-    assert not copy.exists()
