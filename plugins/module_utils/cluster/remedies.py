@@ -69,7 +69,6 @@ REMEDIES = {
     "still_alive": Remedy("replace_node -e aether_replace={node} -e aether_old_host={node}-old"),
     "lost_hosts": Remedy("recover -e aether_remove={nodes} -e aether_remove_dead=true"),
     "not_stopped": BY_HAND,
-    "connected_stranger": BY_HAND,
     # The cluster as a whole
     "halted": Remedy(SITE),
     "halting": Remedy(SITE),

@@ -43,10 +43,6 @@ REFUSALS = {
     "not_in_inventory": (
         "The inventory lacks %s, which the members' peer lists name and no member is connected to."
     ),
-    "connected_stranger": (
-        "%s is connected to the members and not in aether_nodes. Add it, or stop its service. A"
-        " node that has just stopped disappears within half a minute."
-    ),
     "still_alive": (
         f"{STILL_CONNECTED} Do not stop it, because the majority may need it. Check its address in"
         " the inventory, and that ssh reaches its host. Leave out aether_remove_dead and"
@@ -245,16 +241,9 @@ def wrong_nodes(
     """
     want = cluster.want
     dead = cluster.not_in_inventory.intersection(want.remove, want.gone)
-    gone = {*gone, *dead}
-    unknown = cluster.not_in_inventory.difference(gone)
-    strangers = cluster.connected.difference(cluster.look.ids, unknown, gone)
+    unknown = cluster.not_in_inventory.difference(gone, dead)
     reported = _one_for_the_key([r for r in cluster.look.reasons if r.code in codes])
-    return [
-        *reported,
-        *_of_unknown(cluster, unknown),
-        *found(connected_stranger=sorted(strangers)),
-        *_of_alive(cluster, alive),
-    ]
+    return [*reported, *_of_unknown(cluster, unknown), *_of_alive(cluster, alive)]
 
 
 def _of_unknown(cluster: Situation, nodes: Collection[str]) -> list[Finding]:

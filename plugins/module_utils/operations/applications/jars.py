@@ -33,7 +33,6 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.applications.libraries import Library
 from ...cluster.applications.slice_plan import SlicePlan
 from ...cluster.look import Look
-from ...cluster.members.refusals import found as refusals_for
 from ...cluster.members.refusals import not_in_inventory
 from ...host.disk import Answers, OwnDisks
 from ...host.jars.archive import Jar, UnfitJar, opened
@@ -422,10 +421,7 @@ def unlisted_members(session: Session) -> list[Finding]:
     if session.disks is None or not session.disks.is_whole_cluster:
         return []
     look = session.last
-    in_lists = look.in_peer_lists - look.listed
-    connected = set[str]().union(*(view.peers for view in look.answering))
-    strangers = connected.difference(look.ids, in_lists, session.disks.folders)
-    return not_in_inventory(look, in_lists) + refusals_for(connected_stranger=sorted(strangers))
+    return not_in_inventory(look, look.in_peer_lists - look.listed)
 
 
 def _plain(artifact: str) -> str:

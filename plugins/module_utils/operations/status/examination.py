@@ -35,13 +35,7 @@ from ..session import Session
 from .application_check import ApplicationCheck
 from .attention import flagged, needs_attention, of_nodes, of_routes, of_slices, with_plays
 from .compared_hosts import stale_locks, with_hosts
-from .host_history import (
-    of_april_builds,
-    of_crashes,
-    of_saved_states,
-    of_strangers,
-    with_identities,
-)
+from .host_history import of_april_builds, of_crashes, of_saved_states, with_identities
 from .lost_members import without_effects
 from .lost_states import with_lost_states
 from .member_advice import of_changes, of_members
@@ -121,7 +115,7 @@ class Examination:
             *_count_drift(session, self.params),
         ]
         if compares:
-            findings += [*of_strangers(self.look), *of_saved_states(hosts)]
+            findings += of_saved_states(hosts)
         # Last, because each other finding may be the cause of failed requests.
         unfinished = [flagged("unfinished_deploy", text) for text in self.unfinished]
         return [*findings, *(unfinished or self.application.findings())]

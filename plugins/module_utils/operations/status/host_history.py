@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What ``status`` says of hosts with a past: copied, renamed, removed, crashed, or restored."""
+"""What ``status`` says of hosts with a past: copied, renamed, crashed, or restored."""
 
 from __future__ import annotations
 
@@ -19,13 +19,8 @@ from ...cluster.quorum import majority
 from ...host.jars.node_jar import is_april
 from ..members.plan.identities import misleading_codes, wrong_identities
 from ..members.plan.old_nodes import OF_OLD_NODES, old_nodes, way_to_move
-from .attention import flagged, of_nodes
+from .attention import flagged
 
-STRANGER = (
-    "%s is connected to the members and may get slices, but is no member of the cluster. If it was"
-    " removed and its host is back, disable its node and keeper there, by default with: systemctl"
-    " disable --now aether-keeper aether. A stopped node disappears within half a minute."
-)
 CRASHES = (
     "{node} keeps crashing: systemd has restarted it {count} times in the last {minutes} minutes."
     " To find the cause, read its log on the host {host}:"
@@ -50,13 +45,6 @@ def of_april_builds(hosts: Sequence[Host]) -> list[Finding]:
         for node, jar in jars.items()
         if is_april(jar)
     ]
-
-
-def of_strangers(look: Look) -> list[Finding]:
-    """A node that the peer lists still have is a finding of its own."""
-    connected = {node for view in look.answering for node in view.peers}
-    listed = {node for view in look.answering for node in view.core_nodes}
-    return of_nodes("connected_stranger", sorted(connected - listed - set(look.ids)), STRANGER)
 
 
 def of_crashes(hosts: Sequence[Host]) -> list[Finding]:

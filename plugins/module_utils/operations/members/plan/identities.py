@@ -25,7 +25,7 @@ ABOUT_LISTS = {
 }
 # The same if a node answers with it, and so is not counted as a member.
 ABOUT_HEALTH = {
-    *("foreign", "wrong_id", "runs_twice", "connected_stranger", "no_cluster", "no_majority"),
+    *("foreign", "wrong_id", "runs_twice", "no_cluster", "no_majority"),
     *("no_quorum", "no_leader", "dead_leader", "lost_hosts", "halting"),
     *("still_alive", "in_between"),
 }

@@ -27,7 +27,6 @@ from .resume import restart_began, restarted_since
 # Refusals that often pass -> what the plan waits for.
 PASSING = {
     "still_alive": "Waiting for the members to lose their connection to a node that must not run.",
-    "connected_stranger": "Waiting for a node that is no member to disconnect.",
     "no_majority": "Waiting for a healthy majority.",
     "silent": "Waiting for a running node to answer.",
     "hung": "Waiting for a node that hangs to answer.",

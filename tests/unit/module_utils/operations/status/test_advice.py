@@ -181,12 +181,6 @@ def address_of_another_member(nodes):
     vars(API)["read_view"] = read_view
 
 
-@case("connected_stranger")
-def removed_host_is_back(nodes):
-    on_duty = dict.fromkeys([*nodes.names, "n4"], "ON_DUTY")
-    yield from answering(nodes, peers=frozenset(on_duty), lifecycle=on_duty)
-
-
 @case("still_alive", needs_hosts=True)
 def new_host_while_the_old_one_runs(nodes):
     nodes.drift["n3"] = {"active": False, "peers": []}
