@@ -47,9 +47,6 @@ COUNT_NOTE = "# pragmatica.aether has set instances. The file had "
 NOTED = {
     note: re.compile(rf"{re.escape(note)}([1-9]\d{{0,5}})\n") for note in (DEFAULT_NOTE, COUNT_NOTE)
 }
-# Versions up to 0.11 wrote these lines with a new count, whoever had chosen the minimum.
-UNNOTED = re.compile(r"[^\n]*\nminAvailable = (\d{1,6})\ninstances = (\d{1,6})\n")
-MAVENS_MINIMUM = 2  # Aether's Maven plugin writes three instances
 
 
 def normalized(text: str) -> str:
@@ -140,43 +137,14 @@ def has_inline_slices(text: str) -> bool:
     return "slices" in map(_key_of, at_the_top)
 
 
-def noted_counts(text: str) -> dict[str, int]:
-    """Read the user's counts that the collection has replaced. 0 for any other slice."""
-    if COUNT_NOTE not in text:
-        return {}
-    return {artifact: _noted_number(table, COUNT_NOTE) for artifact, table in _slice_tables(text)}
-
-
-def _noted_number(table: str, note: str) -> int:
-    """Read the number in a table's comment. 0 without that comment."""
-    comments = filter(None, map(NOTED[note].match, _statements(table)))
-    return next((int(comment[1]) for comment in comments), 0)
-
-
-def noted_defaults(text: str) -> dict[str, int]:
-    """Read the default minimums of the slices whose minAvailable the collection has written."""
-    defaults = {}
-    for artifact, table in _slice_tables(text):
-        if noted := _noted_number(table, DEFAULT_NOTE):
-            defaults[artifact] = noted
-        elif unnoted := UNNOTED.match(table):
-            minimum, count = map(int, unnoted.groups())
-            if minimum in (MAVENS_MINIMUM, (count + 1) // 2):
-                defaults[artifact] = minimum
-    return defaults
-
-
-def undecided_minimums(text: str) -> set[str]:
-    """Find the slices whose minAvailable may be the user's, or written by version 0.11."""
-    unnoted = {artifact for artifact, table in _slice_tables(text) if UNNOTED.match(table)}
-    return unnoted.difference(noted_defaults(text))
-
-
-def _slice_tables(text: str) -> Iterator[tuple[str, str]]:
-    """Yield the artifact and the text of each ``[[slices]]`` table."""
+def noted_numbers(text: str, note: str) -> dict[str, int]:
+    """Read the number of each slice that has this one of the comments in NOTED."""
+    numbers: dict[str, int] = {}
     for table, entry in _tables(text):
-        if entry is not None:
-            yield str(entry.get("artifact")), table
+        for statement in _statements(table):
+            if entry is not None and (comment := NOTED[note].match(statement)):
+                numbers.setdefault(str(entry.get("artifact")), int(comment[1]))
+    return numbers
 
 
 def _tables(text: str) -> Iterator[tuple[str, Data | None]]:

@@ -19,8 +19,7 @@ from .blueprint_text import (
     DEFAULT_NOTE,
     has_inline_slices,
     normalized,
-    noted_counts,
-    noted_defaults,
+    noted_numbers,
     with_notes,
     with_numbers,
 )
@@ -155,8 +154,8 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
         others = [key for key in entry if key not in (*SLICE_KEYS, *SCALING_KEYS)]
         unknown += ["slices[%d].%s" % (number, key) for key in others]
     remarks = ["The blueprint has the unknown key %s. It is sent unchanged." % k for k in unknown]
-    slices, findings = _read(document.get("id"), entries, noted_defaults(text))
-    written = noted_counts(text)
+    slices, findings = _read(document.get("id"), entries, noted_numbers(text, DEFAULT_NOTE))
+    written = noted_numbers(text, COUNT_NOTE)
     slices = tuple(replace(s, written_instances=written.get(s.artifact, 0)) for s in slices)
     scales = any(key in entry for entry in entries for key in SCALING_KEYS)
     more = bool(unknown or scales or set(document) - {"id", "version", "slices"})

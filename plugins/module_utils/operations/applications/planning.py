@@ -15,7 +15,6 @@ from dataclasses import replace
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import base
-from ...cluster.applications.blueprint_text import undecided_minimums
 from ...cluster.applications.blueprints import Blueprint, Document, few_instances
 from ...cluster.applications.failures import removed_by_product
 from ...cluster.applications.slice_plan import (
@@ -139,10 +138,6 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
     had_default = {entry.artifact for entry in noted.slices if entry.default_minimum}
     if any(s.artifact in had_default and not s.default_minimum for s in blueprint.slices):
         return True  # the same minimum is the user's from now on
-    if plan.policy.keep_file and undecided_minimums(noted.text) - undecided_minimums(
-        blueprint.text
-    ):
-        return True  # only this file tells whose they are
     kept = noted if noted.counts == plan.current.slices else Blueprint("", ())
     return kept.text != blueprint.text and (kept.more or blueprint.more)
 
