@@ -32,10 +32,9 @@ PASSING = (
     "Resource temporarily unavailable",
 )
 NOT_IN_STORE = " not present in SliceStore during "  # such a cause, too, after the slice's name
-# Causes that the product takes for lasting, although only its own timing was wrong.
+# Causes that are no fault of the slice: only the timing of the cluster was wrong.
 RACES = (
     "No endpoint found for",
-    "but not found in SliceStore",
     "Slice not loaded",
     "Consensus operation timed out",  # a member that has just started cannot write yet
 )

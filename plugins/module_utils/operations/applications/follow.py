@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Lasting, Polled
 from ...cluster.applications.blueprints import Slice
-from ...cluster.applications.failures import FAILED, Event, faults_in, lasting_failures, not_started
+from ...cluster.applications.failures import FAILED, Event, faults_in, not_started
 from ...cluster.applications.slice_plan import SlicePlan, minimums, shows
 from ...cluster.look import Look
 from ...cluster.report import short, some
@@ -78,17 +78,13 @@ class Watch:
             self._before[entry.artifact] = count
 
     def _has_failures(self, look: Look, plan: SlicePlan, events: list[Event]) -> bool:
-        """Raises when the product has drawn its conclusions from them."""
+        """Tell whether a slice cannot start. Raises once Aether has had time to remove it."""
         faults = faults_in(events)
-        failures = faults or lasting_failures(events)
-        is_final = self._is_final(look, plan, events)
-        if failures and is_final and (faults or not plan.is_enough(look)):
-            raise self._failed(failures, plan.id if is_removed(look, plan) else "")
-        return bool(failures)
-
-    def _is_final(self, look: Look, plan: SlicePlan, events: list[Event]) -> bool:
-        has_lasted = self._failing.has_lasted(lasting_failures(events), REMOVED_WITHIN)
-        return has_lasted or is_removed(look, plan)
+        has_lasted = self._failing.has_lasted(faults, REMOVED_WITHIN)
+        removed = plan.id if is_removed(look, plan) else ""
+        if faults and (has_lasted or removed):
+            raise self._failed(faults, removed)
+        return bool(faults)
 
     def _check_removal(self, plan: SlicePlan) -> None:
         """The events of a failure may be lost, or look as if the product would try again."""
