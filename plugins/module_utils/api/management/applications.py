@@ -22,7 +22,6 @@ from .blueprints import Blueprints
 from .own_answers import member_name, of_node
 
 MOST_ROUTES = 10_000
-MOST_EDGES = 10 * MOST_ROUTES
 
 
 class Applications(Blueprints):
@@ -51,9 +50,11 @@ class Applications(Blueprints):
 
     def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
         """Read the member's table, and its slices' routes and topics. Raises EndpointTrouble."""
-        topology = read(client, endpoint, self.TOPOLOGY)
-        entries = topology.objects("nodes", MOST_ROUTES)
-        declared = _routes_of_slices(entries, topology.objects("edges", MOST_EDGES))
+        entries = read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES)
+        declared = {
+            artifact: frozenset(map(_route_of, labels))
+            for artifact, labels in _labels(entries, "ENDPOINT").items()
+        }
         table = self.route_table(client, endpoint)
         hosts = {}
         for entry in read(client, endpoint, self.SLICES).objects("slices"):
@@ -98,21 +99,6 @@ def _labels(topology: list[Fields], kind: str) -> dict[str, frozenset[str]]:
             artifact = entry.artifact("sliceArtifact")
             labels[artifact] = labels.get(artifact, frozenset()) | {entry.text("label")}
     return labels
-
-
-def _routes_of_slices(entries: list[Fields], edges: list[Fields]) -> dict[str, frozenset[str]]:
-    """List the routes of each slice.
-
-    A route of several slices has one entry, which names the first. Only its edges show the others.
-    """
-    labels = _labels(entries, "ENDPOINT")
-    endpoints = {e.text("id"): e.text("label") for e in entries if e.text("type") == "ENDPOINT"}
-    slices = {entry.text("id"): entry for entry in entries if entry.text("type") == "SLICE"}
-    for edge in edges:
-        if edge.text("from") in endpoints and edge.text("to") in slices:
-            artifact = slices[edge.text("to")].artifact("sliceArtifact")
-            labels[artifact] = labels.get(artifact, frozenset()) | {endpoints[edge.text("from")]}
-    return {artifact: frozenset(map(_route_of, names)) for artifact, names in labels.items()}
 
 
 def _route_of(label: str) -> str:
