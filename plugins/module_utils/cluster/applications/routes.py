@@ -11,8 +11,8 @@ answers 404, although every instance is active (docs/product.md 9).
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from ...basics.causes import by_cause
 from ...basics.errors import Data
@@ -71,34 +71,25 @@ class Routing:
 
     def lost(self) -> list[LostRoutes]:
         """List what each member neither runs nor can forward."""
+        return self._short_of_hosts(1)
+
+    def at_risk(self) -> set[str]:
+        """Find the slices with several instances that some member knows on one host only."""
+        depending = {loss.artifact for loss in self._short_of_hosts(2)}
+        replicated = {artifact for artifact in depending if len(self.hosts[artifact]) > 1}
+        return replicated - {loss.artifact for loss in self.lost()}
+
+    def _short_of_hosts(self, needed: int) -> list[LostRoutes]:
+        """List the routes for which a member without their slice knows too few of its hosts."""
         losses = []
         for artifact, routes in sorted(self.routes.items()):
             hosts = self.hosts[artifact]
             for member in sorted(self.tables.keys() - hosts):
                 table = self.tables[member]
-                missing = [route for route in routes if hosts.isdisjoint(table.get(route, ()))]
-                if missing:
-                    losses.append(LostRoutes(artifact, member, tuple(sorted(missing))))
+                few = [r for r in routes if len(hosts.intersection(table.get(r, ()))) < needed]
+                if few:
+                    losses.append(LostRoutes(artifact, member, tuple(sorted(few))))
         return losses
-
-    def lost_slices(self) -> set[str]:
-        return {loss.artifact for loss in self.lost()}
-
-    def forgetting(self, members: Collection[str]) -> Routing:
-        """Predict the routing after every table has dropped these members."""
-        tables = {
-            owner: {route: hosts.difference(members) for route, hosts in table.items()}
-            for owner, table in self.tables.items()
-        }
-        return replace(self, tables=tables)
-
-    def at_risk(self) -> set[str]:
-        """Find the slices with several instances that some member knows on one host only."""
-        depending: set[str] = set()
-        for member in self.tables:
-            depending |= self.forgetting([member]).lost_slices()
-        replicated = {artifact for artifact in depending if len(self.hosts[artifact]) > 1}
-        return replicated - self.lost_slices()
 
     def problems(self) -> list[str]:
         return [*self.route_problems(), *self.message_problems()]
