@@ -75,7 +75,7 @@ class MemberSettings(NamedTuple):
     """What a member has for applications.
 
     ``sections``: of its configuration, such as database.stock. ``access``: who may use the
-    application's port: ``open``, ``api_key``, ``jwt``, or ``public`` (jwt without signing keys).
+    application's port: ``open``, ``api_key`` or ``jwt``.
     ``is_known``: False if its file could not be read, so that all this is assumed.
     """
 
@@ -101,6 +101,4 @@ def sections_of(names: Iterable[str]) -> frozenset[str]:
 
 def _access(values: Mapping[str, str]) -> str:
     mode = values.get("app-http.security_mode", "").lower()
-    if mode == "jwt":
-        return "jwt" if "app-http.jwks_url" in values else "public"
-    return "open" if mode == "none" else "api_key"
+    return {"none": "open", "jwt": "jwt"}.get(mode, "api_key")

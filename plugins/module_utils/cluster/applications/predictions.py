@@ -21,7 +21,7 @@ from .needs import Manifest, MemberSettings, Route
 ENVELOPES = frozenset({"", "dev", *map(str, range(1000, 1008))})
 OF_APRIL = ("7", "8")
 # Aether demands a section for every other kind of resource.
-WITHOUT_SECTION = ("Publisher", "Subscriber", "StreamAccess", "StreamPublisher", "StreamSubscriber")
+WITHOUT_SECTION = ("Publisher", "StreamAccess", "StreamPublisher", "StreamSubscriber")
 AFTER_PREFIX = re.compile(r"\{[^}]*\}|[^/{]+")
 MOST_ROUTES = 10  # that a message names
 

@@ -106,9 +106,6 @@ def _resources(manifest: str, code: bytes) -> Iterator[Resource]:
         for entry in _entries(manifest, name):
             if "config" in entry:
                 yield Resource(kind or entry["type"], entry["config"])
-    for entry in _entries(manifest, "reactive"):
-        if entry.get("category") == "subscription" and "config" in entry:
-            yield Resource("Subscriber", entry["config"])
     for interceptor in sorted(set(INTERCEPTOR.findall(code))):
         yield Resource(interceptor.decode(), "")
 
