@@ -203,8 +203,8 @@ class Session:
     def look(self, baseline: Sequence[str] = (), without: Sequence[str] = ()) -> Look:
         """Ask every member. Some findings count only if a look one second later shows them, too.
 
-        These are differences between members, and instances that their nodes do not run. If the
-        second look shows another difference, the cluster changes now, and a third one decides.
+        These are differences between members. If the second look shows another difference, the
+        cluster changes now, and a third one decides.
         """
         before: set[tuple[str, str | None]] | None = None
         for is_last in (False, False, True):
@@ -219,7 +219,7 @@ class Session:
                 text = text % (len(clusters), "; ".join(clusters))
                 raise AetherError("two_clusters", text, clusters=clusters)
             found = {(r.code, r.node) for r in look.reasons if r.code in COMPARISONS}
-            is_settled = not (found or self.entries.missing) if before is None else found <= before
+            is_settled = not found if before is None else found <= before
             if is_settled or is_last:
                 break
             before = found

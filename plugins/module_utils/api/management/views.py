@@ -121,7 +121,10 @@ class Views(Blueprints, Handlers):
         )
 
     def _with_state(self, client: Client, endpoint: Endpoint, view: View, status: Fields) -> View:
-        """The view with what the leader shows. An entry of a former process keeps its id."""
+        """The view with what the leader shows, without the instances of dead processes.
+
+        The entry of another process that the member does not hear keeps its id.
+        """
         if status.text("leader") in ("", "none") or not view.ready:
             return view
         leader = status.node("leader")
@@ -133,6 +136,7 @@ class Views(Blueprints, Handlers):
         state["instances"] = tuple(
             replace(instance, node=names.get(instance.node, instance.node))
             for instance in state["instances"]
+            if instance.node not in known.dead
         )
         view = replace(view, leader=names.get(leader, leader), loaded=loaded, **state)
         return self.as_leader(client, endpoint, view) if leader == known.own else view

@@ -29,7 +29,7 @@ from .counts import apply_exactly
 from .executor import Executor
 from .held_counts import hold_counts
 from .jars import Jars, provide_jars, unlisted_members
-from .messages import refused, still_unloading, summary
+from .messages import refused, summary
 from .planning import (
     as_successor,
     past_limits,
@@ -143,8 +143,7 @@ def change_slices(
         error.data["result"] = blueprint_result(session, outcome, remarks, "", rolled_back)
         raise
     outcome = executor.outcome
-    lingering = still_unloading(session.entries.lingering)
-    remarks = [*remarks, *plan.remarks, *outcome.remarks, *lingering]
+    remarks = [*remarks, *plan.remarks, *outcome.remarks]
     head = verdict(params, session, outcome.plan, blueprint)
     return blueprint_result(session, outcome, remarks, head)
 

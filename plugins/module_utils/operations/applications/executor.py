@@ -183,8 +183,7 @@ class Executor:
         policy = self.plan.policy
         watched = self._has_minimum.seconds if watch else 0.0  # in previous tries
         stable_for = max(0.0, policy.stable_for - watched)
-        shortfall = _Shortfall(session, self._in_sync, self.plan.gone)
-        session.entries.unwanted = self.plan.gone
+        shortfall = _Shortfall(self._in_sync)
 
         def poll() -> Polled:
             look = session.observe()
@@ -239,20 +238,14 @@ class Executor:
 class _Shortfall:
     """Follows what the members do not show yet, from look to look."""
 
-    def __init__(self, session: Session, in_sync: set[str], gone: list[str]):
-        self._session = session
+    def __init__(self, in_sync: set[str]):
         self._in_sync = in_sync
-        self._gone = gone
         self._lagging = Lasting()
         self.lacks: list[str] = []
         self.late = ""  # the members that were in sync, and are not now
 
     def update(self, look: Look, goal: SlicePlan) -> None:
         self.lacks = lacking(look, goal)
-        # A stale entry takes the place of an instance. That is no harm to a slice that must go.
-        for artifact, node in self._session.entries.missing:
-            if artifact in goal.wanted and artifact not in self._gone:
-                self.lacks.append(f"{node} does not run {artifact}")
         ready = {view.id for view in look.answering if view.ready}
         self.late = ", ".join(sorted(self._in_sync & ready - set(look.reliable_ids)))
         if not self._lagging.has_lasted(self.late, LAGGING) and self.late:

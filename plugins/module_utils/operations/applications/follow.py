@@ -148,18 +148,16 @@ def is_removed(look: Look, plan: SlicePlan) -> bool:
 def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
     """Let the removal of these slices end, if the cluster does not want them.
 
-    A slice that is applied meanwhile may fail. An old entry may stay for minutes, so the end of
+    A slice that is applied meanwhile may fail. An entry may outlast its instance, so the end of
     this wait is no error.
     """
     names = set(artifacts)
-    unwanted = session.entries.unwanted
 
     def poll() -> Polled:
         look = session.observe()
-        removed = session.entries.unwanted = names.difference(look.layout.targets)
+        removed = names.difference(look.layout.targets)
         present = {a for view in look.answering for a in (*view.placed, *(view.loaded or ()))}
         late = sorted(map(short, removed & present))
         return not late, f"Waiting for the removal of {some(late)}."
 
     session.wait(poll, UNLOADED_WITHIN, longest_pause=SOON)
-    session.entries.unwanted = unwanted

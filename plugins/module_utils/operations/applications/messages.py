@@ -11,14 +11,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base
 from ...cluster.applications.slice_plan import SlicePlan
 from ...cluster.members.refusals import causes_first
-from ...cluster.report import columns, short, some
+from ...cluster.report import columns
 from .. import via_leader
 
 OFTEN = 3  # from so many times on, a group is said once
@@ -63,16 +63,6 @@ def summary(name: str, verb: str, plan: SlicePlan) -> str:
         ]
         return f"{name} {verb}: {'; '.join(changes)}."
     return "\n".join([f"{name} {verb}.", *change_lines(plan, name.partition(":")[0])])
-
-
-def still_unloading(places: Collection[tuple[str, str]]) -> list[str]:
-    """The remark about instances that are stuck in their removal. ``places``: (artifact, node)."""
-    slices = some(sorted({short(artifact) for artifact, _node in places}))
-    nodes = ", ".join(sorted({node for _artifact, node in places}))
-    text = (
-        "%s may still answer on %s, where the unloading hangs. If that stays, run rolling_restart."
-    )
-    return [text % (slices, nodes)] if places else []
 
 
 def change_lines(plan: SlicePlan, group: str) -> list[str]:

@@ -129,14 +129,12 @@ def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[Finding]:
 
 def of_slices(
     look: Look,
-    old_entries: Mapping[str, Sequence[str]],
     removed: Mapping[str, Event],
     failed: Mapping[str, Event],
     saved: bool,
 ) -> list[Finding]:
     """What helps slices that do not run as wanted.
 
-    ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
     ``removed``, ``failed``: blueprints that the product has removed and slices that do not start
     (failures.py). ``saved``: keepers have the previous blueprint.
     """
@@ -150,7 +148,6 @@ def of_slices(
         found.append(flagged("removed_but_saved" if saved else "removed", text))
     seen = look.layout
     for artifact, wanted in seen.targets.items():
-        old = old_entries.get(artifact, ())
         for finding in unsettled_slice(look, artifact)[:1]:
             room = len(seen.on_duty)
             code = "moving"
@@ -166,7 +163,7 @@ def of_slices(
                 code = "no_room"
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
             values = {"artifact": artifact, "count": room}
-            found.append(replace(finding, code=code, remedy=" ".join([*old, why]), values=values))
+            found.append(replace(finding, code=code, remedy=why, values=values))
     return found
 
 

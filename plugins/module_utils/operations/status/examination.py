@@ -144,9 +144,7 @@ class Examination:
         session, look = self.session, self.look
         failed = not_started(self.events)
         is_saved = any(report.version for report in (self.keepers or {}).values())
-        findings = _held(session) or of_slices(
-            look, session.entries.notes, self.removed, failed, is_saved
-        )
+        findings = _held(session) or of_slices(look, self.removed, failed, is_saved)
         with suppress(AetherError):  # the table shows a member that does not answer
             downgraded = read_downgraded(session)
             findings += [flagged("downgraded", sentence) for sentence in downgraded.values()]

@@ -9,7 +9,6 @@ It fails only if a condition of ``wait_for`` is not met in time.
 
 from __future__ import annotations
 
-import time
 from typing import Any
 
 from ...api.node_release import of_node
@@ -27,7 +26,7 @@ from ...saving.keepers import sentence
 from ..applications.count_plan import RULE_SPEC
 from ..members.plan.comparison import Comparison, compare
 from ..members.quorum_check import holds
-from ..session import SECOND_LOOK, Session, common_result
+from ..session import Session, common_result
 from ..via_leader import failing_with
 from .application_check import check_application, refuse_wrong_request
 from .attention import attention_lines, route_lines
@@ -70,9 +69,6 @@ def run(params: Options, session: Session) -> Data:
     def poll() -> Polled:
         # A wait looks again anyway, and its end leaves no time for a second look.
         look = session.observe() if conditions else session.look()
-        if session.entries.contradicted and not conditions:
-            time.sleep(SECOND_LOOK)
-            look = session.look()
         compared = compare(session, look, hosts) if params["compare"] else Comparison()
         document, troubles = gather(session, look, subsets)
         partly = bool(troubles) or not look.holds("majority")  # as also without a leader

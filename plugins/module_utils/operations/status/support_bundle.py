@@ -10,7 +10,6 @@ It changes nothing, and does not wait.
 from __future__ import annotations
 
 from dataclasses import asdict, replace
-from itertools import chain
 
 from ...basics.errors import Data, Options
 from ...basics.options import options, with_defaults
@@ -40,7 +39,7 @@ def run(params: Options, session: Session) -> Data:
     return common_result(
         session,
         look,
-        table=list(chain(status_table(look), *session.entries.notes.values())),
+        table=status_table(look),
         views={
             view.name or view.id: {
                 name: sorted(value) if isinstance(value, frozenset) else value

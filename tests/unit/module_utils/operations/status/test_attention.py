@@ -55,8 +55,8 @@ def advised(found):
     return attention.with_plays(found)
 
 
-def of_slices(observation, old_entries=None):
-    return attention.of_slices(observation, old_entries or {}, {}, {}, False)
+def of_slices(observation):
+    return attention.of_slices(observation, {}, {}, False)
 
 
 def plays(observation, **more):
@@ -131,14 +131,6 @@ def test_slices_count_when_the_members_are_well():
     assert [*plays(of(THREE), slices=waiting)] == [""]
     assert plays(of(THREE, n3=gone("n3")), slices=waiting) == {"site": {"n3"}}
     assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3)) == []
-
-
-def test_an_old_entry_matters_only_where_an_instance_is_missing():
-    old = {CART: ["Its entry on n2 is old."], "org.example:other:1.0.0": [f"Not of {CART} ."]}
-    assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3), old) == []
-    (found,) = advised(of_slices(running({"n1": "ACTIVE"}, 2), old))
-    assert old[CART][0] in found.sentence
-    assert "Not of" not in found.sentence
 
 
 @pytest.mark.parametrize("cause", ["not_added", "not_replaced", "not_removed", "former_addresses"])
