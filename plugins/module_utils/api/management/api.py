@@ -22,7 +22,6 @@ from ..reading import (
 )
 from .applications import Applications
 from .counters import CounterReads
-from .own_answers import STATUS
 from .repository import Repository
 from .seats import Seats
 from .views import Views
@@ -34,7 +33,6 @@ class Api(Applications, CounterReads, Repository, Seats, Views):
     """``TELLS``: what aether_info gathers from one member for the whole cluster."""
 
     NAME = "rc4"
-    STATUS = STATUS  # needs a key, if the node has any
     HEALTH = "/health/ready"  # every member answers it by itself, and at once
     CERTIFICATE = "/api/v1/certificates"
 
