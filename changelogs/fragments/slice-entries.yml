@@ -6,3 +6,6 @@ minor_changes:
   - >-
     The removal of a slice whose node keeps it loaded now fails after its timeout, instead of
     ending with a remark after 20 s.
+  - >-
+    Messages about the instances of slices no longer name the view of single members, because
+    Aether's leader answers for all of them.

@@ -29,8 +29,8 @@ description:
     options.
 notes:
   - O(artifact), O(id), O(src) and O(content) are mutually exclusive.
-  - The task waits until every member in sync shows exactly the wanted active instances and none in another state.
-    An instance on a member that does not answer counts as none, whatever the others still show.
+  - The task waits until the leader shows exactly the wanted active instances and none in another state.
+    An instance on a member that does not answer counts as none, whatever the leader still shows.
   - The cluster may answer "applied" and reject the blueprint later. The task recognises this, removes the rejected blueprint, and fails.
 options:
   artifact:

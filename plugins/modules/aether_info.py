@@ -23,7 +23,7 @@ description:
 options:
   settle_timeout:
     description: >-
-      Before reporting, wait up to this many seconds until every member shows the wanted number of
+      Before reporting, wait up to this many seconds until the leader shows the wanted number of
       active instances of every slice. V(0) does not wait. With O(keeper_port), the keepers then get
       up to 6 more seconds to confirm that they have saved the state.
     type: float
@@ -229,7 +229,7 @@ lists:
   type: dict
   sample: {n1: [n1, n2, n3]}
 settled:
-  description: Whether every slice has the wanted number of active instances, and no others, in the view of every member in sync.
+  description: Whether every slice has the wanted number of active instances, and no others.
   returned: always
   type: bool
 routes:
@@ -287,8 +287,7 @@ document:
     - The data for O(query) and O(wait_for). Always has C(api), C(leader), C(ids), C(majority), C(complete), C(settled) and C(can_lose), and the parts
       in O(gather). Unknown values are null.
     - C(members), as in RV(ignore:cluster.members). C(lifecycle), each C(node) with its C(state).
-    - C(slices), each C(artifact) with its short C(name), C(wanted), C(minimum) and C(active) instances, whether it is C(settled) in the view of
-      every member in sync,
+    - C(slices), each C(artifact) with its short C(name), C(wanted), C(minimum) and C(active) instances, whether it is C(settled),
       and C(instances) with C(node), C(state), C(reason).
     - C(blueprints), each C(id) with C(slices) of C(artifact), C(instances), C(dependency). C(deployments), each with C(id), C(blueprint), C(strategy),
       C(state), C(in_progress).

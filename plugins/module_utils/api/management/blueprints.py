@@ -187,8 +187,8 @@ class Blueprints(Events, Settings):
     ) -> tuple[dict[str, int], dict[str, int]]:
         """Artifact -> wanted instances: of all slices, and of those that a blueprint has.
 
-        The list of slices leaves out those without an instance (docs/product.md 9). It may have
-        an old entry that all other members have forgotten. ``version`` is the wanted one.
+        The list of slices leaves out those without an instance (docs/product.md 9), and has a
+        previous version while that unloads. ``version`` is the wanted one.
         """
         listed = {
             s.artifact("artifact"): s.count("targetInstances")

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from ...basics.causes import by_cause, with_views
+from ...basics.causes import by_cause
 from ...basics.findings import Finding, about
 from ...basics.names import base
 from ..look import NO_VIEW, Look
@@ -32,30 +32,26 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
     """
     if artifacts is None and not look.reliable:
         return ["It is unknown whether the slices are active: %s." % NO_VIEW]
-    names = {a for view in look.reliable for a in view.targets} if artifacts is None else artifacts
-    findings = [finding for name in sorted(names) for finding in unsettled_slice(look, name)]
+    names = look.witness.targets if artifacts is None else artifacts
+    findings = filter(None, (unsettled_slice(look, name) for name in sorted(names)))
     return [cause.sentence for cause in by_cause(findings)]
 
 
-def unsettled_slice(look: Look, artifact: str) -> list[Finding]:
-    """The same as a finding for each group of members that agree."""
-    reports = []
-    for view in look.reliable:
-        instances = view.placed.get(artifact, [])
-        wanted = view.targets.get(artifact, len(instances))
-        others = sorted(f"{i.state} on {i.node}" for i in instances if i.state != ACTIVE)
-        if others or len(instances) != wanted:
-            text = f"has {len(instances) - len(others)} of {wanted} instances active"
-            text += f" ({', '.join(others)})" if others else ""
-            reports.append((text, view.id))
-    texts = with_views(reports, look.reliable_ids)
-    return [about(artifact, "unsettled", f"{text}.") for text in texts]
+def unsettled_slice(look: Look, artifact: str) -> Finding | None:
+    """The same as a finding about one slice. None if it is settled."""
+    instances = look.witness.placed.get(artifact, [])
+    wanted = look.witness.targets.get(artifact, len(instances))
+    others = sorted(f"{i.state} on {i.node}" for i in instances if i.state != ACTIVE)
+    if not others and len(instances) == wanted:
+        return None
+    text = f"has {len(instances) - len(others)} of {wanted} instances active"
+    text += f" ({', '.join(others)})" if others else ""
+    return about(artifact, "unsettled", f"{text}.")
 
 
 def unsettled_line(look: Look) -> str:
     """The same in one line, for the progress of a wait. Empty if all slices are active."""
-    artifacts = sorted({artifact for view in look.reliable for artifact in view.targets})
-    names = [short(artifact) for artifact in artifacts if unsettled(look, [artifact])]
+    names = [short(a) for a in sorted(look.witness.targets) if unsettled_slice(look, a)]
     if len(names) > 1:
         return "Not as many instances are active as wanted: %s." % some(names)
     return " ".join(unsettled(look))
@@ -91,7 +87,7 @@ def vanished(before: Iterable[str], now: Iterable[str]) -> list[str]:
 
 def not_activated(look: Look) -> list[str]:
     """Members with an instance that is loaded, but not active."""
-    return sorted({i.node for view in look.reliable for i in view.instances if i.state == LOADED})
+    return sorted({i.node for i in look.witness.instances if i.state == LOADED})
 
 
 def only_on(look: Look, node: str) -> list[str]:

@@ -18,7 +18,7 @@ from ...basics.causes import by_cause
 from ...basics.errors import Data
 from ...basics.findings import Opening
 from ..look import Look
-from ..model import Trouble, View
+from ..model import Trouble
 from ..report import short
 from .placement import FAILED, LEAVING, LOADED
 
@@ -162,14 +162,6 @@ def _of_active_slices(
 
 
 def hosts_of(look: Look, artifact: str) -> frozenset[str]:
-    """Find the members that run a slice. Entries may be stale, so a node's own word counts more."""
-    entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
-    shown = frozenset(entry.node for entry in entries if entry.state not in NOT_SERVING)
-    return shown - {view.id for view in look.answering if _denies(view, artifact)}
-
-
-def _denies(view: View, artifact: str) -> bool:
-    """A member that shows no instance of its own is not asked what it has loaded."""
-    if view.loaded is None:
-        return all(entry.node != view.id for entry in view.instances)
-    return artifact not in view.loaded
+    """Find the members that run a slice."""
+    entries = look.witness.placed.get(artifact, ())
+    return frozenset(entry.node for entry in entries if entry.state not in NOT_SERVING)

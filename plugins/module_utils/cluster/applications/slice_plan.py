@@ -6,7 +6,7 @@
 
 The product answers "applied" also to changes that it cannot make: too many instances, versions that
 it does not run, and slices of other blueprints (docs/product.md 9). So every change is checked
-here first, and is done only when every reliable member shows it.
+here first, and is done only when the leader shows it.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
-from ...basics.causes import by_cause, with_views
+from ...basics.causes import by_cause
 from ...basics.errors import AetherError
 from ...basics.findings import Finding, about
 from ...basics.names import base
@@ -331,33 +331,34 @@ def _unplaceable(seen: Layout, entry: Slice, away: Sequence[str]) -> Finding:
 
 
 def lacking(look: Look, plan: SlicePlan) -> list[str]:
-    """What the members do not show yet, in words. Empty when the plan is done.
+    """What the cluster does not show yet, in words. Empty when the plan is done."""
+    if not look.reliable:
+        return [NO_VIEW]
+    return [lack for artifact in sorted(plan.wanted) if (lack := _lack(look, plan, artifact))]
 
-    Each must show exactly the wanted instances, all active, with the wanted number and minimum. An
-    instance on a member that does not answer does not count, whatever the others still show. They
-    name it by the id of its process (docs/product.md 3).
+
+def _lack(look: Look, plan: SlicePlan, artifact: str) -> str:
+    """A slice needs exactly the wanted instances, all active, with the wanted number and minimum.
+
+    An instance on a member that does not answer does not count, whatever the leader still shows.
+    It has the id of its process (docs/product.md 3).
     """
-    reports = []
+    count = plan.wanted[artifact]
+    instances = look.witness.placed.get(artifact, [])
     silent = {view.id for view in look.views if not view.answers}
-    for view in look.reliable:
-        for artifact, count in sorted(plan.wanted.items()):
-            here, text = view.placed.get(artifact, []), ""
-            bad = {i.node: "does not answer" for i in here if name_of(i.node, silent) in silent}
-            bad.update(
-                {i.node: "is %s %s" % (i.state, i.reason) for i in here if i.state != ACTIVE}
-            )
-            if bad or len(here) != count:
-                why = ", ".join("%s %s" % (node, what.strip()) for node, what in bad.items())
-                counts = len(here) - len(bad), count
-                text = "%s has %d of %d active" % (artifact, *counts)
-                text = text if count else "%s is not removed yet" % artifact
-                text += why and " (%s)" % why
-            elif not shows(view, artifact, plan):
-                text = "%s does not have its new number and minimum yet" % artifact
-            if text:
-                reports.append((text, view.id))
-    found = with_views(reports, look.reliable_ids)
-    return found if look.reliable else [NO_VIEW]
+    faults = []
+    for instance in instances:
+        if instance.state != ACTIVE:
+            faults.append(f"{instance.node} is {instance.state} {instance.reason}".strip())
+        elif name_of(instance.node, silent) in silent:
+            faults.append(f"{instance.node} does not answer")
+    if faults or len(instances) != count:
+        active = len(instances) - len(faults)
+        lack = f"has {active} of {count} active" if count else "is not removed yet"
+        return f"{artifact} {lack} ({', '.join(faults)})" if faults else f"{artifact} {lack}"
+    if not shows(look.witness, artifact, plan):
+        return f"{artifact} does not have its new number and minimum yet"
+    return ""
 
 
 def shows(view: View, artifact: str, plan: SlicePlan) -> bool:
@@ -369,11 +370,8 @@ def shows(view: View, artifact: str, plan: SlicePlan) -> bool:
 
 
 def running_on(look: Look, artifact: str) -> list[str]:
-    """The members that have loaded a slice by their own word, and that a member shows as active."""
-    entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
-    active = {entry.node for entry in entries if entry.state == ACTIVE}
-    loaded = [v.id for v in look.answering if v.loaded is None or artifact in v.loaded]
-    return sorted(active.intersection(loaded))
+    """The members that answer, and have an active instance of a slice."""
+    return sorted({view.id for view in look.answering}.intersection(look.layout.active(artifact)))
 
 
 def minimums(plan: SlicePlan) -> dict[str, int]:
@@ -408,8 +406,7 @@ def progress(look: Look, plan: SlicePlan) -> str:
     if not look.reliable:
         return NO_VIEW
     wanted, late = sum(plan.wanted.values()), too_few(look, plan)
-    shown = {(entry.artifact, entry.node) for view in look.reliable for entry in view.instances}
-    leaving = sum(artifact in plan.gone for artifact, _node in shown)
+    leaving = sum(entry.artifact in plan.gone for entry in look.witness.instances)
     sentences = []
     if wanted:
         sentences.append(f"{wanted - sum(late.values())} of {wanted} instances run.")

@@ -97,7 +97,7 @@ class Watch:
         # The API hides a slice without instances, such as one that the product starts again later.
         # Without a leader, nothing is taken.
         starting = sorted(minimums(plan).keys() - not_started(events).keys()) if look.leader else []
-        self.untaken = [a for a in starting if not any(shows(v, a, plan) for v in look.reliable)]
+        self.untaken = [a for a in starting if not shows(look.witness, a, plan)]
         overruled = [entry for a in plan.slices if (entry := self._check_count(look, plan, a))]
         if self._rejected.has_lasted(self.untaken, NOT_TAKEN_AFTER):
             names = ", ".join(self.untaken)
@@ -106,16 +106,14 @@ class Watch:
         return overruled
 
     def _check_count(self, look: Look, plan: SlicePlan, artifact: str) -> Slice | None:
-        """Notice that all members show a count that is neither the wanted nor the previous one."""
+        """Notice that the cluster shows a count that is neither the wanted nor the previous one."""
         wanted = plan.slices[artifact].instances
-        shown = {view.targets.get(artifact, 0) for view in look.reliable}
+        count = look.witness.targets.get(artifact, 0)
         known = {wanted} if artifact in self._taken else {wanted, self._before.get(artifact, 0)}
-        if wanted in shown:
+        if count == wanted:
             self._taken.add(artifact)
-        is_foreign = len(shown) == 1 and shown.isdisjoint(known)
-        if not self._overruled[artifact].has_lasted(is_foreign, OVERRULED_AFTER):
+        if not self._overruled[artifact].has_lasted(count not in known, OVERRULED_AFTER):
             return None
-        (count,) = shown
         message = (
             f"{artifact} should have {wanted} instances, but something else has changed the number"
             f" to {count}, such as another controller, the autoscaler, or another blueprint with"
@@ -141,8 +139,8 @@ class Watch:
 
 
 def is_removed(look: Look, plan: SlicePlan) -> bool:
-    """Whether no member shows the blueprint that the plan applies."""
-    return plan.applies and not any(plan.id in view.blueprints for view in look.reliable)
+    """Whether the cluster lacks the blueprint that the plan applies."""
+    return plan.applies and plan.id not in look.witness.blueprints
 
 
 def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:

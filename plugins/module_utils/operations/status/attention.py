@@ -148,7 +148,7 @@ def of_slices(
         found.append(flagged("removed_but_saved" if saved else "removed", text))
     seen = look.layout
     for artifact, wanted in seen.targets.items():
-        for finding in unsettled_slice(look, artifact)[:1]:
+        if finding := unsettled_slice(look, artifact):
             room = len(seen.on_duty)
             code = "moving"
             why = PASSES

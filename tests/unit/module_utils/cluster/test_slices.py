@@ -224,14 +224,14 @@ def lacks(observation, plan):
     return slice_plan.lacking(observation, plan)
 
 
-def test_it_is_true_only_in_every_view():
+def test_it_is_true_only_with_exactly_the_wanted_instances():
     plan = made_plan(blueprints.Slice(CART, 2, 0))
     assert lacks(deployed(cart=(2, 1)), plan) == []
     assert "%s has 3 of 2 active" % CART in lacks(deployed(cart=(3, 1)), plan)[0]
     active = (Instance(CART, "n1", "ACTIVE"), Instance(CART, "n2", "ACTIVE"))
     for extra in (active[:1], active[:1] + (Instance(CART, "n2", "ACTIVATING"),), active + (Instance(CART, "n3", "UNLOADING"),)):
-        views = [member(n, THREE, targets={CART: 2}, instances=extra if n == "n3" else active) for n in THREE]
-        assert len(lacks(cluster(*views), plan)) == 1 and "view of n3" in lacks(cluster(*views), plan)[0]
+        views = [member(n, THREE, targets={CART: 2}, instances=extra if n == "n1" else active) for n in THREE]
+        assert len(lacks(cluster(*views), plan)) == 1 and " of 2 active" in lacks(cluster(*views), plan)[0]
 
 
 @pytest.mark.parametrize("shown_as", ["n3", "n3-1"])
