@@ -36,7 +36,6 @@ plugin_routing:
     # the first underscore, and warns that the empty name is invalid.
     _aether_disk: &normal
       action_plugin: ansible.builtin.normal
-    _aether_copies_info: *normal
     _aether_edited_files: *normal
     _aether_notes: *normal
     _aether_packages: *normal

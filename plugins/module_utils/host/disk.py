@@ -22,6 +22,7 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from ..basics.errors import Data
+from .installed.copy_logs import read_copy_logs
 from .jars.archive import HEAD, SLICE_MANIFESTS, UnfitJar, opened
 from .jars.jar_folder import JarFolder, path_of
 from .notes.notes import OF_JOBS
@@ -50,6 +51,10 @@ class Disk(JarFolder):
             with suppress(OSError, UnfitJar), as_user(self._owner):
                 found[artifact] = _only_manifests(Path(self.path, path_of(artifact)))
         return found
+
+    def copy_logs(self, node_id: str) -> dict[str, bool]:
+        """By partition, whether the node's copy has a history."""
+        return read_copy_logs(self.data, node_id)
 
     def journal(self, text: str, lines: int) -> str:
         """So many lines of the node's log, from where it last has ``text``."""

@@ -144,8 +144,8 @@ class Site:
         on_host = partial(self._run, check_mode=check_mode)
 
         def run_on_member(module, arguments):
-            if module.endswith("_aether_copies_info"):
-                return {"has_history": self._histories(arguments["node_id"])}
+            if arguments.get("request") == "copy_logs":
+                return {"answer": self._histories(arguments["arguments"]["node_id"])}
             return on_host(module, arguments)
 
         with self._in_the_world(), Session(params, check_mode, None, on_host) as session:

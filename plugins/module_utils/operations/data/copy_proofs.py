@@ -10,9 +10,10 @@ A copy about which no host tells is left to the watch over time in copy_reading.
 from __future__ import annotations
 
 from contextvars import copy_context
-from dataclasses import replace
+from dataclasses import asdict, replace
 
 from ...cluster.data.copies import AT_RISK, DAMAGED, Copies, Copy, Partition
+from ...host.disk import Disk
 from ...host.system.threads import ask_at_once
 from ..session import Session
 
@@ -59,9 +60,10 @@ class CopyProofs:
             host = hosts[node_id]
             if host is None:
                 return {}
-            module = "pragmatica.aether._aether_copies_info"
-            arguments = {"node_id": node_id, "data_dir": host.data_dir}
-            return dict(of_task.copy().run(host.run, module, arguments).get("has_history") or {})
+            disk = asdict(Disk(path="", user="", saved="", data=host.data_dir))
+            options = {"disk": disk, "request": "copy_logs", "arguments": {"node_id": node_id}}
+            result = of_task.copy().run(host.run, "pragmatica.aether._aether_disk", options)
+            return dict(result.get("answer") or {})
 
         for node_id, logs in zip(hosts, ask_at_once(read_logs, list(hosts), PATIENCE)):
             if not logs:
