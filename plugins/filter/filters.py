@@ -16,6 +16,7 @@ from ..plugin_utils.hosts.inventory_jar import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed
+from ..plugin_utils.inventory.download_url import download_options, download_problem
 from ..plugin_utils.inventory.monitoring import watched_groups, watching
 from ..plugin_utils.inventory.paths import absolute_path
 from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_variables
@@ -72,6 +73,8 @@ PRIVATE: tuple[Callable[..., Any], ...] = (
     alert_rules,
     authority,
     cli_environment,
+    download_options,
+    download_problem,
     exporter_files,
     installed_collection,
     jar_checksum,

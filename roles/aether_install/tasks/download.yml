@@ -19,7 +19,7 @@
     checksum: "sha256:{{ aether__sha256 }}"
     mode: "0644"
   vars:
-    aether__source: "{{ lookup('pragmatica.aether._download', aether__jar_url) }}"
+    aether__source: "{{ aether__jar_url | pragmatica.aether._download_options }}"
   changed_when: false
   no_log: true
   failed_when: false
@@ -39,7 +39,7 @@
       problem: "{{ '' if aether__on_disk.stat.checksum | default('') == aether__sha256 else aether__problem }}"
   vars:
     aether__why: "{{ aether__response.response | default(aether__response.msg, true) }}"
-    aether__problem: "{{ lookup('pragmatica.aether._download', aether__jar_url, error=aether__why) }}"
+    aether__problem: "{{ aether__jar_url | pragmatica.aether._download_problem(aether__why | string) }}"
 
 - name: Fail if the JAR cannot be downloaded
   ansible.builtin.fail:
