@@ -38,6 +38,5 @@ plugin_routing:
       action_plugin: ansible.builtin.normal
     _aether_edited_files: *normal
     _aether_notes: *normal
-    _aether_packages: *normal
     _aether_filter: *normal
     _aether_service: *normal

@@ -21,7 +21,7 @@
   when: aether_upgrade_packages | bool and not ansible_check_mode
   block:
     - name: Upgrade the packages
-      pragmatica.aether._aether_packages:
+      pragmatica.aether._aether_patching:
         manager: "{{ aether__package_manager }}"
         releasever: "{{ aether_dnf_releasever }}"
         state: upgraded

@@ -12,7 +12,7 @@
   when: aether_reboot != 'never'
 
 - name: Refresh the package lists, and check for updates
-  pragmatica.aether._aether_packages:
+  pragmatica.aether._aether_patching:
     manager: "{{ aether__package_manager }}"
     releasever: "{{ aether_dnf_releasever }}"
   register: aether__updates

@@ -4,7 +4,7 @@
 ---
 # After plan.yml, while the member still serves. The lists of the plan may be hours old by now.
 - name: Download the updates
-  pragmatica.aether._aether_packages:
+  pragmatica.aether._aether_patching:
     manager: "{{ aether__package_manager }}"
     releasever: "{{ aether_dnf_releasever }}"
     state: downloaded

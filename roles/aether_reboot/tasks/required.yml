@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Check whether the host must and may reboot
-  pragmatica.aether._aether_reboot_info:
+  pragmatica.aether._aether_patching:
+    state: reboot_checked
     manager: "{{ aether__package_manager if aether_reboot == 'if_required' else omit }}"
   register: aether__reboot_check

@@ -46,7 +46,7 @@ def publish(apt, version):
 @pytest.mark.parametrize(("version", "has_updates"), [(1, False), (2, True)])
 def test_apt_finds_updates_in_fresh_lists(apt, version, has_updates, check_mode):
     publish(apt, version)
-    _, result = call("_aether_packages", check_mode)
+    _, result = call("_aether_patching", check_mode, manager="apt")
     assert result["has_updates"] is has_updates
     assert not result["changed"]
     assert any(apt.glob("var/lib/apt/lists/*Packages*")) is not check_mode
@@ -54,14 +54,14 @@ def test_apt_finds_updates_in_fresh_lists(apt, version, has_updates, check_mode)
 
 def test_a_repository_that_is_gone_is_named(apt):
     use_source(apt, f"file:{apt}/gone")
-    code, result = call("_aether_packages")
+    code, result = call("_aether_patching", manager="apt")
     assert code == 1
     assert f"{apt}/gone" in result["msg"]
 
 
 def test_a_package_that_is_gone_fails_the_download(apt):
     publish(apt, 2)
-    code, result = call("_aether_packages", state="downloaded")
+    code, result = call("_aether_patching", manager="apt", state="downloaded")
     assert code == 1
     assert "demo.deb" in result["msg"]
 
@@ -90,18 +90,18 @@ def dnf(tmp_path, monkeypatch):
 def test_each_wait_ends_except_that_for_the_upgrade_itself(dnf, monkeypatch):
     monkeypatch.setattr(packages, "LONGEST_WAIT", 0.3)
     dnf('case "$*" in *makecache) sleep 60;; *upgrade) sleep 0.4; esac')
-    code, result = call("_aether_packages", manager="dnf")
+    code, result = call("_aether_patching", manager="dnf")
     assert code == 1
     assert "'dnf makecache' has not finished within 0.3 s" in result["msg"]
     monkeypatch.setattr(packages.Dnf, "has_updates", lambda _dnf: True)  # that may take 0.3 s
-    assert call("_aether_packages", manager="dnf", state="upgraded", refresh=False)[1]["changed"]
+    assert call("_aether_patching", manager="dnf", state="upgraded", refresh=False)[1]["changed"]
 
 
 def test_dnf_upgrades_to_the_release_that_is_asked_for(dnf):
     calls = dnf('case "$*" in *latest*check-update) exit 100; esac')
     upgrade = {"manager": "dnf", "state": "upgraded", "refresh": False}
-    assert not call("_aether_packages", **upgrade)[1]["changed"]
-    assert call("_aether_packages", releasever="latest", **upgrade)[1]["changed"]
+    assert not call("_aether_patching", **upgrade)[1]["changed"]
+    assert call("_aether_patching", releasever="latest", **upgrade)[1]["changed"]
     assert calls.read_text().endswith("--releasever=latest upgrade\n")
     assert "--refresh" not in calls.read_text()
 
@@ -113,7 +113,7 @@ def test_amazon_linux_is_told_of_the_option(dnf, tmp_path, monkeypatch, releasev
     (tmp_path / "os-release").write_text('ID="amzn"\n')
     monkeypatch.setattr(runtimes, "OS_RELEASE", str(tmp_path / "os-release"))
     monkeypatch.setattr("ansible.module_utils.basic.AnsibleModule.warn", warnings.append)
-    call("_aether_packages", manager="dnf", releasever=releasever)
+    call("_aether_patching", manager="dnf", releasever=releasever)
     assert ("aether_dnf_releasever" in "".join(warnings)) is warns
 
 
@@ -123,7 +123,8 @@ def test_amazon_linux_is_told_of_the_option(dnf, tmp_path, monkeypatch, releasev
 )
 def test_dnf_says_whether_to_reboot(dnf, script, is_required):
     dnf(script)
-    assert call("_aether_reboot_info", manager="dnf")[1]["is_required"] is is_required
+    _, result = call("_aether_patching", manager="dnf", state="reboot_checked")
+    assert result["is_required"] is is_required
 
 
 @pytest.mark.parametrize(
@@ -136,7 +137,7 @@ def test_dnf_says_whether_to_reboot(dnf, script, is_required):
 )
 def test_an_error_of_dnf_asks_for_no_reboot(dnf, script, words):
     dnf(script)
-    code, result = call("_aether_reboot_info", manager="dnf")
+    code, result = call("_aether_patching", manager="dnf", state="reboot_checked")
     assert code == 1
     assert words in result["msg"]
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tells _aether_reboot_info where the controller runs. Names and addresses would not show it."""
+"""Tells _aether_patching where the controller runs. Names and addresses would not show it."""
 
 from __future__ import annotations
 
