@@ -114,8 +114,7 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          The path of C(aether-node.jar) on the controller. The playbooks copy it to the hosts. Those
-          that keep the members' build, such as C(rolling_restart), only warn if it is missing.
+          The path of C(aether-node.jar) on the controller. The playbooks copy it to the hosts.
       aether_jar_url:
         type: str
         default: ""
