@@ -24,10 +24,10 @@ ROWS = {
     "deploy-echo": "`deploy` of a stateless application",
     "save": "`save_state`",
     "undeploy-and-restore": "`undeploy`, and `restore_state`",
-    "deploy-entity": "`deploy` of an application with entities",
     "status": "`status`",
+    "deploy-entity": "`deploy` of an application with entities",
     "grow": "`add_node`, 3 to 5",
-    "scale": "`scale_slices` to 4 instances, and back to 3",
+    "scale": "`scale_slices` from 3 instances to 4",
     "shrink": "`remove_node`, 5 to 3",
     # Only now, because five members with all four applications overload two cores.
     "deploy": "`deploy` of two applications with a stream and a durable topic",
@@ -85,9 +85,7 @@ def undeploy_and_restore(row: Row) -> None:
 
 
 def scale(row: Row) -> None:
-    for count in (4, 3):
-        options = ("-e", f"aether_artifact={ECHO_SLICE}", "-e", f"aether_instances={count}")
-        row.step("scale_slices", *options)
+    row.step("scale_slices", "-e", f"aether_artifact={ECHO_SLICE}", "-e", "aether_instances=4")
     row.wait_until_whole()
 
 

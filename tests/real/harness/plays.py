@@ -39,6 +39,7 @@ TARGET = "green"  # the group to which a switchover leads
 FOR_SHARED_CORES = {
     "aether_gc": "g1",
     "aether_java_options": ["-XX:TieredStopAtLevel=1", "-XX:ActiveProcessorCount=8"],
+    "aether_allow_overload": True,  # each host counts the nodes of the others as its own load
 }
 
 
