@@ -125,7 +125,7 @@ def test_the_april_builds_are_named_only_where_they_are_refused_uninstalled_or_o
         _aether_service examination host_history identity_gate inventory_jar node_jar node_release
         other_releases plan_info predictions preflight rehearse release running"""
     uninstalling = "_aether_lock installation notes ownership"
-    opening = "aether_state april jar_transfer keeping place_jars state"
+    opening = "aether_state ancestry april jar_transfer keeping place_jars state"
     ordering_versions = "names"
     folders = [PROJECT / name for name in ("plugins", "roles", "playbooks")]
     source = [path for folder in folders for path in folder.rglob("*")]

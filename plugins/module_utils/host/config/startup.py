@@ -49,7 +49,7 @@ CAUSES = {
     "reason=COMMANDED": "The cluster has drained it. " + FRESH,
     "Node did not stop within": FRESH,
     "could not persist it": NOT_PERSISTED,
-    "voter-change listener failed": FRESH,
+    "KV notification dispatcher": FRESH,
     "OutOfMemoryError": "Raise aether_heap.",
     "FATAL": "Correct what this error names.",
     "Address already in use": PORT_TAKEN,
