@@ -125,8 +125,8 @@ def test_slices_that_nobody_shows_are_not_active():
             assert "It is unknown" in quorum_check.wait_for_instances(session, 0.1)
 
 
-@pytest.mark.parametrize(("trouble", "codes"), [("hanging", ["migrating"]), ("not_aether", [])])
-def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, trouble, codes):
+@pytest.mark.parametrize("trouble", ["hanging", "not_aether"])
+def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, trouble):
     def silent(_client, _member):
         raise EndpointTrouble(trouble, "It does not answer.")
 
@@ -135,4 +135,4 @@ def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, tro
         parameters(node, endpoints=three.endpoint_list(), cluster_secret=SECRET)
     ) as session:
         session.observe()
-        assert [finding.code for finding in plan_checks.migrating(session)] == codes
+        assert [finding.code for finding in plan_checks.migrating(session)] == ["migrating"]

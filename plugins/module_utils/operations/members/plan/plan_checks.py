@@ -68,8 +68,6 @@ def migrating(session: Session) -> list[Finding]:
         schemas = session.ask(look.witness.id, session.dialect.schemas)
         return still_migrating(in_effect(schemas, look.witness.blueprints))
     except EndpointTrouble as error:
-        if error.trouble.kind == "not_aether":  # a release without migrations
-            return []
         text = "It is unknown whether a migration of a database runs: %s"
         return [Finding("migrating", text % error.trouble.text)]
 
