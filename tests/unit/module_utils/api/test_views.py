@@ -7,9 +7,11 @@
 import asyncio
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
     route_owners as routes,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     serving,
 )
@@ -36,6 +38,17 @@ def test_a_dead_voter_counts_for_the_majority(three):
     three.kill("n3")
     quorum = run(info, three, api_key=three.key)["quorum"]
     assert (quorum["have"], quorum["needed"], quorum["can_lose"]) == (2, 2, 0)
+
+
+def test_the_entry_of_a_dead_process_does_not_count(three, monkeypatch):
+    entries = [Instance("org.example:cart:1.0.0", n, "ACTIVE") for n in ("n2-1", "n3-1", "n9-1")]
+    monkeypatch.setattr(API, "_state", lambda _client, _endpoint: {"instances": tuple(entries)})
+    three.kill("n3")
+    three.until(lambda: three.running["n1"].membership.state_of("n3-1") == "Dead")
+    three.until(lambda: three.running["n1"].leader in ("n1-1", "n2-1"))
+    with Session(parameters(info, endpoints=three.endpoint_list(), api_key=three.key)) as session:
+        view = API.read_view(session.client, session.endpoint_of("n1"))
+    assert [instance.node for instance in view.instances] == ["n2", "n9-1"]
 
 
 def test_without_the_key_no_member_counts(three):
