@@ -21,6 +21,7 @@ from ...module_utils.cluster.applications.blueprints import Slice, with_scaled_c
 from ...module_utils.cluster.applications.count_rule import (
     CountRule,
     RuledCounts,
+    called_slice,
     counts_for,
     lowering_warnings,
     scaled_counts,
@@ -83,7 +84,7 @@ class Applications:
     def _copied(self) -> Iterator[Slice]:
         """List the slices of the source. Those that a blueprint lists come last."""
         state = self.saved.state
-        yield from (Slice(a, 1, 1) for kept in state.blueprints for a in kept.dependencies)
+        yield from (called_slice(a) for kept in state.blueprints for a in kept.dependencies)
         for kept in state.blueprints:
             in_file = as_written(state.overrides, kept.id)
             for part in kept.slices:

@@ -16,7 +16,7 @@ from ...basics.findings import Finding
 from ...basics.limits import NAME_LENGTH
 from ...basics.names import base, is_artifact
 from ..report import short, some
-from .blueprints import FEWEST_INSTANCES, Slice
+from .blueprints import FEWEST_INSTANCES, LOWEST_MINIMUM, Slice
 
 VARIABLE = "aether_slice_instances"
 AMOUNT = re.compile(r"([0-9]{1,6})(?:\.0+)? ?(%?)")  # Jinja's round and / give 3.0
@@ -90,6 +90,11 @@ def _read_amount(value: object, advice: str) -> Amount:
     if amount.number == 0 or (amount.is_share and amount.number > 100):
         raise ValueError(advice)
     return amount
+
+
+def called_slice(artifact: str) -> Slice:
+    """Return a slice that no blueprint lists, with the numbers of BlueprintExpander.java."""
+    return Slice(artifact, FEWEST_INSTANCES, LOWEST_MINIMUM)
 
 
 def counts_for(

@@ -49,7 +49,7 @@ def entries(folder: str) -> list[str]:
 
 
 def files_of_node(folder: str) -> list[str]:
-    """In its data folder. ``.m2`` counts if it has only the link that jar_folder.py makes.
+    """In its data folder. ``.m2`` counts if it has only the link that version 0.15.0 made.
 
     Only nodes with fresh ids write to ``storage``.
     """

@@ -16,6 +16,7 @@ from ...cluster.applications.count_holds import with_holds
 from ...cluster.applications.count_rule import (
     CountRule,
     RuledCounts,
+    called_slice,
     counts_for,
     lowering_warnings,
     read_rule,
@@ -139,12 +140,11 @@ def _declared_slices(session: Session) -> dict[str, Slice]:
     documents = read_documents(session)
     overrides = ask(session, session.dialect.overrides)
     # Called slices come first, because another blueprint may list them with more instances.
-    slices = [Slice(called, 1, 1) for document in documents for called in document.dependencies]
+    slices = [called_slice(called) for document in documents for called in document.dependencies]
     for document in documents:
         in_file = as_written(overrides, document.id)
         for artifact, count in document.slices.items():
             entry = in_file.get(artifact, Slice(artifact, count, 0))
-            # A count that people have scaled down is only in the cluster's blueprint.
             slices.append(replace(entry, written_instances=min(count, entry.own_instances)))
     return {entry.artifact: entry for entry in slices}
 
