@@ -40,7 +40,7 @@ def note_of(identity: str) -> str:
 
 
 def as_note(text: str) -> str:
-    """Put the text on one line, which keepers of 0.14.0 and earlier read unchanged."""
+    """Put the text on one line, as the notes in saved states have it."""
     return json.dumps(text) if text else ""
 
 

@@ -29,8 +29,8 @@ BALANCER_FORM = {
     "passed": bool,
     "in_a_row": int,
     "state": str,
-    "is_guessed": (bool,),
-    "has_whole_weight": (bool,),
+    "is_guessed": bool,
+    "has_whole_weight": bool,
 }
 
 
@@ -49,18 +49,15 @@ def ask_keepers(members: Sequence[Endpoint], port: int) -> dict[str, Report]:
 
 
 def ask_for_balancers(members: Sequence[Endpoint], port: int) -> Records:
-    """Ask each keeper for the load balancers that it has seen. Those before 0.7.0 do not tell."""
+    """Ask each keeper for the load balancers that it has seen."""
     return {
-        member: {entry["name"]: _balancer_from(entry) for entry in data["balancers"][:MOST]}
+        member: {
+            entry["name"]: Balancer(**{name: entry[name] for name in BALANCER_FORM})
+            for entry in data["balancers"][:MOST]
+        }
         for member, data in _read(members, port, "/balancers").items()
         if stored.fits(data, {"balancers": [BALANCER_FORM]})
     }
-
-
-def _balancer_from(entry: Mapping[str, Any]) -> Balancer:
-    """A keeper of 0.14.0 does not tell which of its callers are certain to be load balancers."""
-    told = {name: entry[name] for name in BALANCER_FORM if entry.get(name) is not None}
-    return Balancer(**{"is_guessed": not entry["state"], **told})
 
 
 def _read(members: Sequence[Endpoint], port: int, path: str) -> dict[str, Any]:

@@ -52,7 +52,7 @@ class RestartRun:
 
 
 def interrupted_run(hosts: Sequence[Host]) -> RestartRun | None:
-    """Find the run that has not ended. Collection 0.11.0 and earlier did not note which it was."""
+    """Find the run that has not ended. Without a valid note, it counts as a full restart."""
     known = interrupted(hosts)
     if known is None:
         return None

@@ -23,11 +23,9 @@ NOTHING_TO_LOSE = (b"", HEAD.encode())
 class Copy:
     original: str
     path: str
-    is_certain: bool  # false without a record: collection 0.7.0 wrote none
 
     def sentence(self) -> str:
-        verb = "was" if self.is_certain else "may have been"
-        return f"{self.original} {verb} edited on the host, and is replaced. Its copy: {self.path}"
+        return f"{self.original} was edited on the host, and is replaced. Its copy: {self.path}"
 
 
 def keep_copies(wanted: Mapping[str, str], record: str, is_dry_run: bool = False) -> list[Copy]:
@@ -46,7 +44,7 @@ def keep_copies(wanted: Mapping[str, str], record: str, is_dry_run: bool = False
             own.add(present)
         elif present not in own and content not in NOTHING_TO_LOSE:
             # Neither systemd nor a pattern such as *.yml reads this name.
-            copy = Copy(path, f"{path}.edited-{present[:8]}~", is_certain=path in written)
+            copy = Copy(path, f"{path}.edited-{present[:8]}~")
             copies.append(copy)
             if not is_dry_run:
                 _write(copy.path, content)

@@ -42,7 +42,7 @@ from .restore_watch import RestoreWatch
 
 # Seconds to wait for the slices. After that, the keeper goes on, and looks again.
 SLICES_START = 20.0
-# Seconds until a connection is renewed: its client certificate is only valid for an hour.
+# Seconds until a connection is renewed: a certificate in a file may have been replaced.
 RENEWAL = 600.0
 
 

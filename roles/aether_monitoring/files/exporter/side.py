@@ -52,8 +52,7 @@ from .values import (
     of_warnings,
 )
 
-# Seconds until the connection is renewed: a client certificate from the secret is only valid for an
-# hour, and one in a file may have been replaced.
+# Seconds until the connection is renewed: a certificate in a file may have been replaced.
 RENEWAL = 600.0
 HEARSAY = "The exporter has no address at which it answers. The other members are connected to it."
 

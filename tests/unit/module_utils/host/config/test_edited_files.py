@@ -43,8 +43,8 @@ def test_each_edit_is_kept_and_named(rules, edit):
     assert play(rules, "two") == []
 
 
-def test_a_dry_run_names_a_file_of_an_earlier_version_and_writes_nothing(rules):
-    rules.write_text("of 0.7.0")
+def test_a_dry_run_names_a_file_without_a_record_and_writes_nothing(rules):
+    rules.write_text("ours")
     (copy,) = play(rules, "one", writes=False, is_dry_run=True)
-    assert "may have been edited" in copy.sentence()
+    assert "was edited" in copy.sentence()
     assert list(rules.parent.iterdir()) == [rules]
