@@ -10,18 +10,6 @@ class ModuleDocFragment:
 
     DOCUMENTATION = r"""
 options:
-  java:
-    description: The Java command.
-    type: str
-    default: java
-  user:
-    description: The user that the service runs as.
-    type: str
-    default: aether
-  group:
-    description: The group that the service runs as.
-    type: str
-    default: aether
   install_dir:
     description: Where C(releases/) and the link C(current) are.
     type: path
@@ -36,6 +24,22 @@ options:
     default: /var/lib/aether
   service:
     description: Name of the systemd service.
+    type: str
+    default: aether
+"""
+
+    PROCESS = r"""
+options:
+  java:
+    description: The Java command.
+    type: str
+    default: java
+  user:
+    description: The user that the service runs as.
+    type: str
+    default: aether
+  group:
+    description: The group that the service runs as.
     type: str
     default: aether
 """
@@ -104,4 +108,12 @@ options:
     description: TCP port of the management API.
     type: int
     default: 8080
+  app_http_port:
+    description: Port of the application's HTTP.
+    type: int
+    default: 8070
+  keeper_port:
+    description: Port of the keeper, if the host gets one.
+    type: int
+    default: 9186
 """

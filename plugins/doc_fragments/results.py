@@ -32,3 +32,11 @@ options:
     type: bool
     default: false
 """
+
+    COMMAND = r"""
+options:
+  command:
+    description: The beginning of the commands that the task recommends, up to the name of the playbook. By default, it names the inventory of the run.
+    type: str
+    default: ansible-playbook
+"""

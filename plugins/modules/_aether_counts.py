@@ -14,10 +14,6 @@ options:
   slice_instances:
     description: The value of C(aether_slice_instances).
     type: raw
-  command:
-    description: The beginning of the commands that messages advise. It comes from the inventory.
-    type: str
-    default: ansible-playbook
   has_shrunk:
     description: Members have left. A count above the others falls, but not below its blueprint's.
     type: bool
@@ -25,6 +21,7 @@ options:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.command
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

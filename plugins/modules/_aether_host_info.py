@@ -24,6 +24,7 @@ options:
     default: false
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.process
   - pragmatica.aether.installed_node.needs
   - pragmatica.aether.installed_node.inspection
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -25,6 +25,7 @@ options:
       owner: {description: Set by the action plugin., type: str, default: ""}
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.process
   - pragmatica.aether.installed_node.needs
   - pragmatica.aether.installed_node.inspection
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

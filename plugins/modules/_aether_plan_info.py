@@ -75,10 +75,6 @@ options:
     description: For O(change=full_restart), the phase of an interrupted one, as M(pragmatica.aether._aether_state_info) returns it.
     type: str
     default: ""
-  command:
-    description: The beginning of the commands that messages advise. It comes from the inventory.
-    type: str
-    default: ansible-playbook
   recover:
     description: For O(change=full_restart), refuse it if the cluster has its majority.
     type: bool
@@ -108,6 +104,7 @@ extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.hosts
   - pragmatica.aether.results
+  - pragmatica.aether.results.command
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -20,14 +20,6 @@ options:
     description: The package that the playbooks install on a host without a suitable Java.
     type: str
     default: openjdk-25-jre-headless
-  keeper_port:
-    description: Port of the keeper. It is among C(ports) if the host gets a keeper.
-    type: int
-    default: 9186
-  app_http_port:
-    description: Port of the application's HTTP.
-    type: int
-    default: 8070
   listen:
     description: Seconds for which a process listens on the free ports, at most. It only answers
       test packets. V(0) starts none.
@@ -40,6 +32,7 @@ options:
     default: 1
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.process
   - pragmatica.aether.installed_node.needs
   - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -23,10 +23,9 @@ options:
     type: bool
     default: false
   cluster_name: {description: The name of the saved states., type: str, default: aether}
-  app_http_port: {description: The port of applications., type: int, default: 8070}
-  keeper_port: {description: The port of the keeper., type: int, default: 9186}
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.process
   - pragmatica.aether.installed_node.needs
   - pragmatica.aether.installed_node.ports
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -18,27 +18,11 @@ options:
     description: Id of the node, for the messages.
     type: str
     required: true
-  service:
-    description: Name of the systemd service.
-    type: str
-    default: aether
   other_services:
     description: More services whose journals are collected.
     type: list
     elements: str
     default: []
-  install_dir:
-    description: Where C(releases/) and the link C(current) are.
-    type: path
-    default: /opt/aether
-  config_dir:
-    description: Where the configuration, keys and secrets are.
-    type: path
-    default: /etc/aether
-  data_dir:
-    description: The node's working directory.
-    type: path
-    default: /var/lib/aether
   lock_path:
     description: The file of the cluster's lock.
     type: path
@@ -47,6 +31,8 @@ options:
     description: TCP port of the management API.
     type: int
     default: 8080
+extends_documentation_fragment:
+  - pragmatica.aether.installed_node
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -77,6 +77,7 @@ options:
     default: prometheus
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.process
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -34,12 +34,6 @@ options:
       task asks them what they have saved. With V(0), it does not ask them.
     type: int
     default: 0
-  command:
-    description: >-
-      RV(table) recommends commands. This is their beginning, up to the name of the playbook. The
-      collection's playbooks set it to C(ansible-playbook) with the inventory of the run.
-    type: str
-    default: ansible-playbook
   compare:
     description:
       - Look for configuration drift. The task compares what runs on the hosts with the inventory,
@@ -121,6 +115,7 @@ seealso:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.results.command
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
