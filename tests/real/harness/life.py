@@ -20,6 +20,7 @@ SEED = 1
 ROWS = {
     "form": "`site` forms three members",
     "record": "",
+    "lower-logging": "",
     "roles": "README's three roles, with nothing to change",
     "deploy-echo": "`deploy` of a stateless application",
     "save": "`save_state`",
@@ -39,7 +40,12 @@ ROWS = {
     "uninstall": "`uninstall`",
 }
 ECHO = "org.pragmatica.aether.test:test-echo"
-ECHO_SLICE = "org.pragmatica.aether.test:test-echo-echo-slice:1.0.0"
+ECHO_SLICE = "org.pragmatica.aether.test:test-echo-echo-slice"
+# One logs each request. The other logs each message that has to wait, so more when cores are busy.
+NOISY_LOGGERS = (
+    "org.pragmatica.aether.trace",
+    "org.pragmatica.consensus.net.quic.QuicClusterNetwork",
+)
 RECORDINGS = ROOT / "tests" / "recordings" / "rc4"
 PAGE = ROOT / "docs" / "real.md"
 TABLE = re.compile(r"(?<=<!-- figures -->\n).*?(?=<!-- end -->)", re.S)
@@ -72,6 +78,15 @@ def _answer_like(bed: Bed, recording: dict) -> dict:
     raise RowFailed(f"No member answers {recording['path']} as it was recorded")
 
 
+def lower_logging(row: Row) -> None:
+    host = row.bed.host_of(nodes.leader(row.bed))
+    for logger in NOISY_LOGGERS:
+        level = {"logger": logger, "level": "ERROR"}
+        status, text = nodes.ask(row.bed, host, "/api/v1/logging/levels", level)
+        if status != 200:
+            raise RowFailed(f"The level of {logger} cannot be set: {status} {text}")
+
+
 def save(row: Row) -> None:
     row.step("save_state", "-e", f"aether_state_path={row.bed.memory / 'saved'}")
 
@@ -85,7 +100,7 @@ def undeploy_and_restore(row: Row) -> None:
 
 
 def scale(row: Row) -> None:
-    row.step("scale_slices", "-e", f"aether_artifact={ECHO_SLICE}", "-e", "aether_instances=4")
+    row.step("scale_slices", "-e", json.dumps({"aether_slice_instances": {ECHO_SLICE: 4}}))
     row.wait_until_whole()
 
 

@@ -17,6 +17,7 @@ from .bed import Bed, RowFailed
 
 MANAGEMENT_PORT = 8080
 COPIES = 3
+ATTEMPTS = 6
 MOST_LAG = 4  # records that a copy may be behind while the client writes
 
 
@@ -137,8 +138,20 @@ def fault_of_cluster(bed: Bed) -> str:
 
 def fingerprint(bed: Bed) -> list:
     """Return what no dry run may change: the processes, and the stored state."""
-    hosts = bed.state.used_hosts
-    running = [id_on(bed, host) for host in hosts]
-    asked = [host for host, node_id in zip(hosts, running) if node_id][:1]
+    processes = {
+        host: bed.pool.exec(host, "pgrep", "--exact", "java", check=False).stdout
+        for host in bed.state.used_hosts
+    }
+    asked = [host for host, pid in processes.items() if pid][:1]
     paths = ("/api/v1/blueprints", "/api/v1/thresholds", "/api/v1/logging/levels")
-    return [running, [get(bed, host, path) for host in asked for path in paths]]
+    return [processes, [_certain_answer(bed, host, path) for host in asked for path in paths]]
+
+
+def _certain_answer(bed: Bed, host: str, path: str) -> object:
+    """Ask again while a busy member does not answer, which would look like another state."""
+    for _ in range(ATTEMPTS):
+        status, text = ask(bed, host, path)
+        if status == 200:
+            return json.loads(text)
+        time.sleep(1)
+    raise RowFailed(f"{host} does not answer {path}: {status} {text}")

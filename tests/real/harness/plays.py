@@ -84,6 +84,7 @@ def write_inventory(
         "ansible_ssh_common_args": " ".join(SSH_OPTIONS),
         "aether_jar": str(next_jar() if bed.state.has_next_jar else real_jar()),
         "aether_cluster_secret": SECRET,
+        "aether_slice_instances": 3,  # else the autoscaler changes the counts between two runs
         **FOR_SHARED_CORES,
     }
     if bed.monitoring.exists():

@@ -88,8 +88,9 @@ class Row:
         before = nodes.fingerprint(self.bed)
         with self.timed("dry_run_seconds"):
             self.play(playbook, *arguments, "--check")
-        if nodes.fingerprint(self.bed) != before:
-            raise RowFailed(f"The dry run of {playbook} has changed the cluster")
+        after = nodes.fingerprint(self.bed)
+        if after != before:
+            raise RowFailed(f"The dry run of {playbook} has changed {before} to {after}")
 
     def _run_again(self, playbook: str, *arguments: str) -> None:
         details = self.log.with_suffix(".ansible.log")

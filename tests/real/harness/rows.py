@@ -51,6 +51,7 @@ ROWS: dict[str, Action] = {
     "roles": partial(any_playbook, playbook=plays.ROLES_PLAYBOOK),
     "drain": life.drain,
     "record": life.record,
+    "lower-logging": life.lower_logging,
     "scale": life.scale,
     "save": life.save,
     "undeploy-and-restore": life.undeploy_and_restore,
