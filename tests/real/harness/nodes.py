@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import time
+from typing import Any
 from collections.abc import Callable
 
 from hosts import SandboxError
@@ -142,12 +143,17 @@ def fingerprint(bed: Bed) -> list:
         host: bed.pool.exec(host, "pgrep", "--exact", "java", check=False).stdout
         for host in bed.state.used_hosts
     }
-    asked = [host for host, pid in processes.items() if pid][:1]
-    paths = ("/api/v1/blueprints", "/api/v1/thresholds", "/api/v1/logging/levels")
-    return [processes, [_certain_answer(bed, host, path) for host in asked for path in paths]]
+    asked = next((host for host, pid in processes.items() if pid), None)
+    if asked is None:
+        return [processes]
+    blueprints = _certain_answer(bed, asked, "/api/v1/blueprints")["blueprints"]
+    thresholds = _certain_answer(bed, asked, "/api/v1/thresholds")
+    levels = _certain_answer(bed, asked, "/api/v1/logging/levels")
+    # Aether lists them in an order that changes.
+    return [processes, sorted(map(str, [*blueprints, *thresholds])), levels]
 
 
-def _certain_answer(bed: Bed, host: str, path: str) -> object:
+def _certain_answer(bed: Bed, host: str, path: str) -> Any:
     """Ask again while a busy member does not answer, which would look like another state."""
     for _ in range(ATTEMPTS):
         status, text = ask(bed, host, path)
