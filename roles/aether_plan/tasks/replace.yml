@@ -73,10 +73,11 @@
     # The inventory has the new host instead of the old one.
     endpoints: "{{ (aether__remaining + aether__leaving) | map(attribute='endpoint') }}"
     without: ["{{ aether_replace }}"]
-  vars: &with_the_old_host
+  vars:
     aether__remaining: "{{ aether__members | rejectattr('id', 'eq', aether_replace) }}"
     aether__leaving: "{{ hostvars | pragmatica.aether.members([aether_old_host]) }}"
   run_once: true
+  when: aether__old.active  # else its successor may have the seat already
 
 - name: Refuse to stop a member whose successor could not join
   ansible.builtin.assert:

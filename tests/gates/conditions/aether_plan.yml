@@ -200,6 +200,9 @@ roles/aether_plan/tasks/replace.yml:
   Refuse to stop a node that is not the member to replace:
     accepts: {aether__problem: ''}
     refuses: {aether__problem: It runs n2.}
+  Check that the cluster survives losing the old member:
+    runs: {aether__old.active: true}
+    skips: {aether__old.active: false}
   Refuse to stop a member whose successor could not join:
     accepts:
       - {aether__old.lacks_adapter: false, aether__old.active: true}
