@@ -35,11 +35,14 @@ def remove_two(hosts):
     assert (removal.code, removal.started) == (0, [])
 
 
-def test_a_removed_host_loses_its_secrets(five_hosts):
+def test_a_removed_host_loses_its_secrets_and_a_second_run_changes_nothing(five_hosts):
     hosts = five_hosts
     remove_two(hosts)
     assert files_with_secrets(hosts["n4"]) == files_with_secrets(hosts["n5"]) == []
     assert not hosts["n4"].is_enabled
+    again = hosts.run("pragmatica.aether.remove_node", "-e", "aether_remove=n4,n5")
+    assert again.code == 0
+    assert [result.task for result in again.results if result.status == "changed"] == []
 
 
 @pytest.mark.slow

@@ -28,6 +28,10 @@ def wanted_lines(inventory: Inventory, names: Collection[str]) -> list[str]:
     return lines
 
 
+def _hosts_of(inventory: Inventory, names: Collection[str]) -> set[str]:
+    return {member["host"] for member in members_of(inventory.nodes) if member["id"] in names}
+
+
 def widened(present: Sequence[str], wanted: Sequence[str]) -> list[str]:
     """Keep the lines of members that have yet to leave or to move. The wanted ones come last."""
     if set(wanted) <= set(present):
@@ -45,11 +49,13 @@ def before_steps(inventory: Inventory, run: RunState) -> dict[str, Data]:
     batch = inventory.variable("ansible_play_batch")  # later hosts install in their own turn
     starts = {step.host: step for step in plan.steps if step.action != "stop"}
     source = ADAPTER.read_text(encoding="utf-8")
+    members = _hosts_of(inventory, plan.members)
     visits = {}
     for host, state in states.items():
         step = starts.get(host) if host in batch else None
         options: Data = {}
-        if (step or state.has_launcher) and list(state.members) != lines:
+        has_left = host not in members and not state.active
+        if (step or state.has_launcher) and not has_left and list(state.members) != lines:
             options["members"] = lines
         if step and state.adapters.get(step.start.release) != digest(source):
             java = value_of("aether_java", inventory.variables_of(host))
@@ -68,7 +74,7 @@ def at_end(inventory: Inventory, run: RunState) -> dict[str, Data]:
     states = {host: run.of(host).state for host in plan.everyone}
     if all(line in wanted for state in states.values() if state.active for line in state.members):
         return {}
-    members = {m["host"] for m in members_of(inventory.nodes) if m["id"] in plan.members}
+    members = _hosts_of(inventory, plan.members)
     started = {step.host for step in plan.steps}
     return {
         host: {"members": wanted}

@@ -1,0 +1,3 @@
+bugfixes:
+  - A second run of ``replace_node`` with ``aether_old_host`` no longer fails on a cluster with entities or streams.
+  - A second run of ``remove_node`` no longer writes to the hosts that have left.
