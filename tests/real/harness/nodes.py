@@ -146,7 +146,7 @@ def fingerprint(bed: Bed) -> list:
     asked = next((host for host, pid in processes.items() if pid), None)
     if asked is None:
         return [processes]
-    blueprints = _certain_answer(bed, asked, "/api/v1/blueprints")["blueprints"]
+    blueprints = _certain_answer(bed, asked, "/api/v1/blueprints").get("blueprints", [])
     thresholds = _certain_answer(bed, asked, "/api/v1/thresholds")
     levels = _certain_answer(bed, asked, "/api/v1/logging/levels")
     # Aether lists them in an order that changes.
