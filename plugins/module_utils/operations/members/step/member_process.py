@@ -20,6 +20,7 @@ from ....cluster.members.refusals import found
 from ....cluster.members.seats import Seats
 from ....cluster.members.stop_check import stop_refusals
 from ...data.copy_reading import watch_of
+from ...data.whole_copies import LAG_PASSES_WITHIN
 from ...ending import finished_first
 from ...session import Session, common_result
 from ...via_leader import ask, write_through
@@ -70,7 +71,8 @@ class MemberProcess:
 
         if not session.check_mode:
             session.wait(has_other_instances, SLICES_TIMEOUT)
-        session.wait(may_stop, 0.0 if session.check_mode else GATE_TIMEOUT)
+        # Under traffic a copy often lags for a moment, and a real run would wait for it.
+        session.wait(may_stop, LAG_PASSES_WITHIN if session.check_mode else GATE_TIMEOUT)
         if refusals:
             raise self.refused(refusals)
 

@@ -6,8 +6,12 @@
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
+    member_process,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from support.plays.rc4_plays import Site
@@ -48,6 +52,26 @@ def test_the_end_of_a_change_names_the_member_to_restart(site):
     failure = failure_of(site, require="complete", timeout=60)
     assert "[copy_damaged]" in failure.message
     assert failure.data["restart"] == [damaged]
+
+
+def lag(monkeypatch, polls):
+    judge = member_process.stop_refusals
+    behind = [[Finding("copy_missing", "A copy is behind its owner.")]] * polls
+
+    def refusals(*arguments):
+        return behind.pop() if behind else judge(*arguments)
+
+    monkeypatch.setattr(member_process, "stop_refusals", refusals)
+
+
+@pytest.mark.lengthy
+def test_a_dry_run_waits_for_a_copy_that_lags_and_refuses_one_that_stays_behind(site, monkeypatch):
+    first = site.plan("restart")["steps"][0]
+    lag(monkeypatch, polls=2)
+    assert "would be restarted" in site.step(first, check_mode=True)["msg"]
+    lag(monkeypatch, polls=1000)
+    with pytest.raises(AetherError, match=r"\[copy_missing\]"):
+        site.step(first, check_mode=True)
 
 
 def test_status_names_the_partition_and_the_member(site):
