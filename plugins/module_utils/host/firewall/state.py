@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import shutil
@@ -130,14 +129,15 @@ def remove_filter(module: Any, service: str) -> None:
     paths = installed_files(service)
     if not paths:
         return
+    unit = os.path.basename(OWN_UNIT % service)
     module.run_command(["systemctl", "stop", TIMER % service])
-    with open(LOADED % service, "ab") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # a repair may be under way
-        os.unlink(lock.name)
-        _delete_tables(module, service)
-        _remove_files(paths)
+    # This waits for a repair that the timer has just ordered, which would load the table again.
+    module.run_command(["systemctl", "start", "--job-mode=ignore-dependencies", unit])
+    Path(LOADED % service).unlink(missing_ok=True)
+    _delete_tables(module, service)
+    _remove_files(paths)
     module.run_command(["systemctl", "daemon-reload"])
-    module.run_command(["systemctl", "reset-failed", os.path.basename(OWN_UNIT % service)])
+    module.run_command(["systemctl", "reset-failed", unit])
 
 
 def _delete_tables(module: Any, service: str) -> None:
