@@ -26,8 +26,8 @@ from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
 from ..plugin_utils.inventory.role_scope import CLUSTER_ROLES, RoleScope, read_by
 from ..plugin_utils.inventory.translation import Translation
 from ..plugin_utils.inventory.variables import value_of, wrong_variables
-from ..plugin_utils.run.keyword_refusals import dry_run_warnings, wrong_keywords
 from ..plugin_utils.run.play_hosts import in_play_order, is_first_of_role
+from ..plugin_utils.run.play_refusals import dry_run_warnings, wrong_keywords
 from ..plugin_utils.run_state import HostResults
 
 # Templates of the roles read these as they are written. Plugins clean the others themselves.

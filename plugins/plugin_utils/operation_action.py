@@ -66,7 +66,7 @@ from .report.terminal import fitted
 from .run.lifetime import part_of_run
 from .run_state import HostResults
 from .tunnel.relay_hosts import are_of_members, way_of
-from .tunnel.via import can_only_ask_there, files_in, via_of
+from .tunnel.routing import can_only_ask_there, files_in, via_of
 
 
 class OperationAction(ActionBase):

@@ -12,7 +12,7 @@ import pwd
 import re
 import stat
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from fnmatch import fnmatch
 from glob import glob
 from pathlib import Path
@@ -29,7 +29,7 @@ from .disk import Disk
 from .firewall.state import read_filter
 from .installed.adapter import compiled_source
 from .installed.belonging import has_fresh_ids, node_id_of, peers_of
-from .installed.credentials import running_credentials
+from .installed.key_files import DERIVED_KEY, KEY_FILES, KEYS
 from .installed.launcher_files import LauncherFiles, has_launcher
 from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
 from .installed.ownership import RELEASE, known, name_of, shared_folders
@@ -40,18 +40,16 @@ from .jars.node_jar import installed
 from .notes import notes
 from .notes.locking import DEFAULT_PATH, holder_of, is_locked
 from .notes.maintenance import MARK
-from .notes.pending_files import invocation_of
+from .notes.pending_files import invocation_of, originals
 from .notes.standby import read_note
-from .states.state_history import survey
-from .states.state_reports import state_reports
+from .states.state_reports import state_reports, survey
 from .system import machine
-from .system.crashes import recent_crashes
 from .system.liveness import hangs, keeper_hangs
 from .system.machine import read_text
 from .system.process import management_port_in
 from .system.runtimes import find_java, find_python
 from .system.sockets import lowest_unprivileged_port, ports_of_others
-from .system.systemd import without_value
+from .system.systemd import read_environment, without_value
 from .system.unit import (
     FENCE,
     UNIT,
@@ -73,6 +71,9 @@ OPTIONS = {
     **options("path", paths=[], lock_path=DEFAULT_PATH),
     **options(cpu_seconds=0.0, wanted_release="", keep_releases=3),
 }
+MINUTES = 30  # older crashes do not count
+# systemd logs this message when it restarts a failed service, and never for a planned start.
+RESTART_SCHEDULED = "5eb03494b6584870a536b337290809b3"
 
 
 def note(*path: str) -> str:
@@ -222,3 +223,33 @@ def stale_lock(path: str) -> Data:
     holder = holder_of(read_json(path), time.time())
     is_stale = holder["left"] and not is_locked(path) and os.path.exists(path)
     return holder if is_stale else {}
+
+
+def recent_crashes(module: Any, unit: Mapping[str, str]) -> Data:
+    """Describe the crashes that the journal has. Empty without a recent one.
+
+    NRestarts would not do: each restart by a keeper or a playbook resets it.
+    """
+    if unit["LoadState"] != "loaded":
+        return {}
+    since = f"--since=-{MINUTES}min"
+    matches = ["_PID=1", f"UNIT={unit['Id']}", f"MESSAGE_ID={RESTART_SCHEDULED}"]
+    command = ["journalctl", "--quiet", "--no-pager", "--output=json", since, *matches]
+    count = module.run_command(command)[1].count(RESTART_SCHEDULED)
+    log_command = f"journalctl -u {unit['Id'].removesuffix('.service')} {since}"
+    return {"count": count, "minutes": MINUTES, "log_command": log_command} if count else {}
+
+
+def running_credentials(service: str, config_dir: str) -> Data:
+    """Return the ``key_digests`` of the API keys that the node runs with. Empty if no node runs."""
+    if not invocation_of(service):
+        return {}
+    replaced = originals(service)
+
+    def at_start(name: str) -> str:
+        path = f"{config_dir}/{name}"
+        return (replaced[path] or {}).get("content", "") if path in replaced else read_text(path)
+
+    keys = at_start(KEY_FILES[KEYS]) or read_environment(at_start("secrets.env")).get(KEYS, "")
+    entries = [entry.split(":") for entry in keys.split(";") if entry]
+    return {"key_digests": [digest(key) for key, *rest in entries if rest[:1] != [DERIVED_KEY]]}

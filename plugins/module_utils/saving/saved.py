@@ -182,7 +182,7 @@ def _refuse_folder_of_states(path: str) -> None:
 
 
 def newer_format(on_host: Mapping[str, Any]) -> str:
-    """Say why this version's keeper must not run on a host. ``on_host``: see state_history.py."""
+    """Say why this version's keeper must not run on a host. ``on_host``: see state_reports.py."""
     if on_host.get("format", 0) <= FORMAT:
         return ""
     return (

@@ -10,6 +10,7 @@ It reads only variables. With ``--limit``, other hosts have no gathered facts.
 from __future__ import annotations
 
 import os
+import re
 import shlex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
@@ -27,7 +28,6 @@ from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group
 from .default_key import default_key
 from .own_facts import without_own_facts
-from .run_options import access_options
 from .variables import (
     BadInventory,
     HostVariables,
@@ -60,6 +60,22 @@ OTHER_NAMES = {
     "service": "aether_service_name",
     "state_dir": "aether_keeper_dir",
 }
+# Options that a printed command needs to reach the hosts, by the name under which Ansible has each.
+FLAGS = {"ask_pass": "-k", "become_ask_pass": "-K", "ask_vault_pass": "--ask-vault-pass"}
+WITH_VALUE = {
+    "remote_user": "--user",
+    "private_key_file": "--private-key",
+    "connection": "--connection",
+    "connection_password_file": "--connection-password-file",
+    "ssh_common_args": "--ssh-common-args",
+    "ssh_extra_args": "--ssh-extra-args",
+    "become_method": "--become-method",
+    "become_password_file": "--become-password-file",
+    "vault_password_files": "--vault-password-file",
+    "vault_ids": "--vault-id",
+}
+DEFAULTS = {"connection": "ssh", "become_method": "sudo"}
+MAY_BE_SECRET = re.compile(r"pass|secret|token|://.*@", re.I)  # as in a ProxyCommand
 
 
 def variable_of(option: str) -> str:
@@ -262,3 +278,17 @@ def wrong_members(found: Sequence[Member]) -> dict[str, str]:
         if text:
             wrong[member["host"]] = text % member
     return wrong
+
+
+def access_options(given: Mapping[str, Any]) -> list[str]:
+    """Return the running command's words for the connection, become and the vault. No secrets."""
+    words = [flag for name, flag in FLAGS.items() if given.get(name)]
+    for name, option in WITH_VALUE.items():
+        value = given.get(name)
+        if not value or value == DEFAULTS.get(name):
+            continue
+        if name.startswith("ssh_") and MAY_BE_SECRET.search(value):
+            continue
+        values = [value] if isinstance(value, str) else value
+        words += [f"{option}={each}" for each in values]
+    return words

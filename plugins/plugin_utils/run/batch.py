@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ...module_utils.cluster.members.host import read_hosts
@@ -18,11 +18,49 @@ from ..inventory.cluster import Inventory, members_of
 from ..inventory.role_scope import node_settings
 from ..inventory.variables import HostVariables, value_of
 from ..run_state import HostResults, RunState
-from .between_hosts import Demand, demand_after
 from .play_hosts import hosts_of_role
 from .run_end import requirement
 
 APPLY = "apply"
+
+
+@dataclass(frozen=True)
+class Demand:
+    """Of the ``members`` to ask, those in ``healthy`` must be so. Without any, nothing is asked."""
+
+    members: Sequence[str] = ()
+    healthy: Sequence[str] = ()
+
+    def without(self, node: str) -> Demand:
+        return Demand(self.members, [other for other in self.healthy if other != node])
+
+
+def demand_after(run: RunState, later_hosts: Collection[str]) -> Demand:
+    """Demand those that were healthy in the plan or have had their step, unless they leave.
+
+    A majority is not enough: the user's own tasks come next, and may restart a node unchecked.
+    """
+    plan = run.plan
+    done = []
+    for step in plan.steps:
+        if step.host in later_hosts or run.of(step.host).steps_left:
+            break
+        done.append(step)
+    pending = plan.steps[len(done) :]
+    healthy = set(run.own.healthy_in_plan)
+    lacks_majority = not healthy or any(step.action == "form" for step in plan.steps)
+    if lacks_majority and pending:
+        return Demand()
+    stopped = {step.node for step in done if step.action == "stop"}
+    started = {step.node for step in done if step.action != "stop"}
+    if done and done[-1].awaits_partner:  # it has no seat yet
+        started.remove(done[-1].node)
+    joining = {step.node for step in pending if step.new}
+    baseline = plan.before.baseline
+    members = {*plan.members, *baseline} - joining - stopped.difference(plan.members)
+    expected = set(baseline) if lacks_majority else healthy
+    demanded = ((expected - stopped) | started).intersection(plan.members)
+    return Demand(sorted(members), sorted(demanded))
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ...module_utils.basics.checksums import checksum_of
-from ...module_utils.cluster.switchover.backups import repositories
+from ...module_utils.cluster.data.own_backup import repositories
 from ...module_utils.cluster.switchover.checks import collisions
 from ...module_utils.cluster.switchover.sides import Request, SideHost
 from ...module_utils.host.system.ports import GOSSIP_OFFSET

@@ -6,13 +6,13 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ...module_utils.host.exceptions import root_causes
 from ...module_utils.host.system.threads import ask_at_once
 from ..ansible_compat.remote_host import action_for, other_host
 from ..ansible_compat.variables import rendered_in_task
@@ -20,6 +20,15 @@ from ..inventory.cluster import SERVICE_OPTIONS, Inventory
 
 PATIENCE = 20.0  # seconds for all hosts together
 MOST = 3  # exceptions that are shown, of each host and in all
+EXCEPTION = re.compile(r"\b(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)(?:: .*|$)")
+FRAME = re.compile(r"\s*at (\S+\([^)]*\))")
+# A healthy node logs these when a peer is not up yet, or when a client hangs up.
+HARMLESS = (
+    "SocketException: Connection reset",
+    "ClosedChannelException",
+    "ConnectTimeoutException",
+)
+LONGEST = 300  # characters of an exception's text
 
 
 def read_exceptions(
@@ -53,3 +62,21 @@ def exception_lines(exceptions: Mapping[str, Sequence[str]]) -> Iterator[str]:
             hosts[cause].append(host)
     for cause in list(hosts)[:MOST]:
         yield f"In the journal of {', '.join(hosts[cause])}: {cause}"
+
+
+def root_causes(lines: Iterable[str]) -> list[str]:
+    """Return the innermost cause of each exception, with its first frame. Newest last."""
+    causes: list[str] = []
+    lacks_frame = False
+    for line in map(str.rstrip, lines):
+        frame = FRAME.match(line)
+        exception = None if frame or "Suppressed: " in line else EXCEPTION.search(line)
+        if frame and lacks_frame:
+            causes[-1] += f" (at {frame[1]})"
+        if exception:
+            if causes and line.startswith("Caused by: "):
+                causes.pop()
+            causes.append(exception[0][:LONGEST])
+        lacks_frame = bool(exception)
+    serious = [cause for cause in causes if not any(sign in cause for sign in HARMLESS)]
+    return list(dict.fromkeys(reversed(serious)))[::-1]

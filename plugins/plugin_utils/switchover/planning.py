@@ -19,7 +19,6 @@ from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.standby import Standby
 from ...module_utils.cluster.applications.count_rule import VARIABLE, RuledCounts, read_rule
 from ...module_utils.cluster.data.data_loss import CONSENT, DataLoss
-from ...module_utils.cluster.members.client_changes import balancer_lines, key_lines
 from ...module_utils.cluster.switchover import stages, steps
 from ...module_utils.cluster.switchover.checks import (
     ACCEPTABLE,
@@ -36,6 +35,7 @@ from ...module_utils.cluster.switchover.plan import (
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
 from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
+from ...module_utils.operations.members.plan.new_access import balancer_lines, key_lines
 from ...module_utils.saving import saved
 from ..hosts.facts import setting_errors
 from ..hosts.inventory_jar import jar_checksum

@@ -20,9 +20,17 @@ from pathlib import Path
 from typing import NamedTuple, Protocol
 from urllib.parse import quote
 
+from ansible.errors import AnsibleActionFail
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ...module_utils.api.client import missing_httpx
 from ...module_utils.api.deadlines import not_counted
 from ...module_utils.api.endpoints import EndpointTrouble
 from ...module_utils.api.routing import OUT_OF_REACH, connect_directly
+from ...module_utils.basics.errors import Data, with_code
+from ..ansible_compat.connections import LOCAL, SSH, kind_of, variables_to_connect
+from ..inventory.cluster import Inventory
+from ..inventory.variables import as_list
 from .relay import Lost, Relay
 
 # Seconds.
@@ -36,6 +44,8 @@ LOOK_EVERY = 0.01
 THROUGH = "through"
 BY_SSH = "The requests go through the hosts, by ssh."
 NO_CONNECTION = "The controller gets no connection to %s:%d (%s)."
+# Options that name what a task reads.
+FILES, LISTS = ("src", "ca_path", "client_cert", "client_key"), ("jars", "blueprint_files")
 
 
 class Hosts(Protocol):
@@ -250,3 +260,28 @@ class Way:
             why = self._relays[host].failure or "it does not answer"
             text += ", and cannot go through %s (%s)" % (host, why)
         return EndpointTrouble(OUT_OF_REACH, text)
+
+
+def via_of(inventory: Inventory) -> str:
+    """The host of ``aether_via``, or empty. From another cluster, addresses may lead elsewhere."""
+    host = str(inventory.variable("aether_via") or "")
+    if host and (
+        host not in inventory.hostvars or inventory.cluster_of(host) not in ("", inventory.group)
+    ):
+        text = "aether_via names %s. Name a host of the inventory that is in no other cluster."
+        raise AnsibleActionFail(with_code(text % host, "bad_inventory"))
+    return host
+
+
+def can_only_ask_there(inventory: Inventory, host: str, arguments: Data) -> bool:
+    """Whether the module must run there: only ssh carries connections; a proxy is the host's."""
+    kind = kind_of(variables_to_connect(None, inventory, host))
+    uses_proxy = boolean(arguments.get("use_proxy", False), strict=False)
+    return kind not in (*SSH, *LOCAL) or uses_proxy or bool(missing_httpx())
+
+
+def files_in(arguments: Data) -> list[str]:
+    """List the files that the options name. The controller or the host may have them."""
+    paths = [arguments.get(option) for option in FILES]
+    paths += [path for option in LISTS for path in as_list(arguments.get(option) or [])]
+    return [str(path) for path in paths if path]

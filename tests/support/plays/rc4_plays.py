@@ -15,6 +15,7 @@ from contextlib import ExitStack, contextmanager, nullcontext
 from functools import cache, partial
 from unittest import mock
 
+from ansible_collections.pragmatica.aether.plugins.action._aether_admission import widened
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import (
     Answer,
     Client,
@@ -36,7 +37,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.sessi
     Session,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.admission import widened
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 
 from support.clusters.fakes import parameters

@@ -7,9 +7,13 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import PurePosixPath
+
+# What may stand before the path of a git remote: scheme, user, host and port.
+REMOTE = re.compile(r"(?:\w[\w+]*://)?(?:[^/]*@)?([^/:]*)(?::\d+(?=/))?[:/]?(.*)", re.S)
 
 
 @dataclass(frozen=True)
@@ -54,3 +58,17 @@ def enabled_backup(section: object, environment: Mapping[str, object]) -> OwnBac
     if setting("enabled").lower() != "true":
         return None
     return OwnBackup(setting("path"), setting("remote"), setting("restore"))
+
+
+def repositories(backup: OwnBackup | None, address: str) -> frozenset[str]:
+    """Name the repositories of a node, so that two spellings of one are equal."""
+    if backup is None:
+        return frozenset()
+    found = set()
+    if backup.path.startswith("/"):  # any other is in the node's own folder
+        found.add(f"path {address}:{posixpath.normpath(backup.path)}")
+    remote = REMOTE.fullmatch(backup.remote)
+    if remote and remote[0]:
+        path = remote[2].strip("/").removesuffix(".git")
+        found.add(f"remote {remote[1].lower()}/{path}")
+    return frozenset(found)

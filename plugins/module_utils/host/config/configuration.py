@@ -14,12 +14,12 @@ from __future__ import annotations
 import json
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from difflib import get_close_matches
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from ...basics.limits import CONFIG_SIZE, SETTINGS
-from .section_names import misspelt_sections
 from .sections import Database
 
 Tree = Mapping[str, Any]
@@ -92,6 +92,19 @@ OF_DATABASE = {
     DATABASE + ".pool_config.max_connections": r"[1-9]\d*",
     r"database\.(?!pool_config|properties)[a-z0-9]*[A-Z_-].*\..*": "",
 }
+# A section -> those in it that the node reads. The empty name is the top of the file.
+SECTIONS = {
+    "": (
+        *("alerts", "app-http", "backup", "cloud", "cluster", "dht", "docker", "endpoints"),
+        *("kubernetes", "membership", "node", "slice", "storage", "streaming", "timeouts"),
+        *("tls", "ttm"),
+    ),
+    "alerts": ("events", "webhook"),
+    "app-http": ("api-keys", "api_keys", "tls"),
+    "cluster": ("ports",),
+    "dht": ("replication",),
+}
+SIMILARITY = 0.8  # "streams", a section of applications, has 0.75 with "streaming"
 
 
 class Configuration(NamedTuple):
@@ -281,3 +294,31 @@ def _of_access(given: Tree, access: str, keys: bool) -> Iterator[str]:
             "aether_app_access is jwt, but there are no aether_api_keys. Set some: without them,"
             " the management port refuses everybody, the playbooks too."
         )
+
+
+def misspelt_sections(keys: Iterable[str]) -> list[str]:
+    """Return a warning for each section of these keys, such as a.b.c, that is a near miss.
+
+    Aether ignores it without a word. Any other name may be a section of an application.
+    """
+    warnings = []
+    for key in keys:
+        parts = key.split(".")
+        for depth, name in enumerate(parts[:-1]):
+            above = parts[:depth]
+            if meant := _resembled(name, SECTIONS.get(".".join(above), ())):
+                warnings.append(
+                    f"aether_config: {'.'.join([*above, name])} is no section of the node, which"
+                    f" ignores it. Did you mean {'.'.join([*above, meant])}?"
+                )
+    return list(dict.fromkeys(warnings))
+
+
+def _resembled(name: str, known: Sequence[str]) -> str:
+    """Return the known name that this one resembles. Empty if it is known, or resembles none."""
+    if name in known:
+        return ""
+    lower = name.lower()
+    # In a short name, two swapped letters leave too little similarity.
+    swapped = [other for other in known if sorted(other) == sorted(lower)]
+    return next(iter(swapped or get_close_matches(lower, known, 1, SIMILARITY)), "")

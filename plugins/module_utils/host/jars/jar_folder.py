@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import os
 import pwd
+import re
 import shutil
 import time
 from collections.abc import Iterable, Mapping
@@ -22,13 +23,15 @@ from typing import TypedDict
 
 from ...basics.checksums import checksum_of
 from ..system.file_access import as_user, hand_over, write_whole
+from ..system.machine import read_text
+from ..system.unit import UNIT, is_own, named_in
 from .archive import DEPENDENCIES, UnfitJar, opened
-from .shared_jars import is_shared
 
 COPIED = ".copied"  # beside a JAR that the collection has copied; its time is that of the last use
 SPARE = 3600  # seconds; what was copied within them may be released next
 BATCH = 200 * 2**20  # bytes in the host's temporary folder, for one visit
 SURVEY_JARS, SURVEY_BYTES = 100, 50 * 2**20
+OPTION = re.compile(r"""-Dmaven\.repo\.local=([^\s"']+)""")
 
 
 class JarFacts(TypedDict):
@@ -166,3 +169,24 @@ def _is_slice(jar: Path) -> bool:
     with suppress(UnfitJar), opened(jar) as archive:
         return any(name.startswith(signs) for name in archive.entries)
     return False
+
+
+def repositories() -> dict[str, str]:
+    """Return the folder of each node that the collection has installed here, by its service."""
+    folders = {}
+    for path in sorted(Path(UNIT).parent.glob("*.service")):
+        unit = read_text(str(path))
+        named = named_in(unit)
+        is_node = is_own(str(path)) and "/aether-node.jar" in unit
+        if not is_node or not {"data_dir", "user"} <= named.keys():
+            continue
+        in_home = os.path.expanduser(f"~{named['user']}/.m2/repository")
+        folder = [in_home, *OPTION.findall(unit)][-1]
+        folders[path.stem] = os.path.normpath(os.path.join(named["data_dir"], folder))
+    return folders
+
+
+def is_shared(folder: str) -> bool:
+    """Whether several nodes read it, through a link or a Java option. Then none may delete."""
+    real_paths = [os.path.realpath(path) for path in repositories().values()]
+    return real_paths.count(os.path.realpath(folder)) > 1

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from glob import escape, glob
 from pathlib import Path
 
 from ...basics.checksums import checksum_of
+from ...basics.errors import Data
 from ...basics.files import read_json
 from ...saving.layout import CONFIRMED, DISCARDED, MANIFEST, STATE, STATE_FOLDER
 from ...saving.lineage import Copy, Version, intact_heads, lineage_from, mark, version_from
@@ -25,6 +26,7 @@ LARGEST_VERIFIED = 16 * 2**20  # bytes; of larger files, only a restore compares
 UNKNOWN_DIGEST = "unknown"
 FILES = {"files": {str: {"sha256": str, "size": (int,)}}}
 BLUEPRINTS = {"blueprints": [{"slices": [{"artifact": str}], "dependencies": ([str],)}]}
+HISTORY = {"number": int, "cluster": str, "format": (int,), "passed_over": ([str],)}
 
 
 def state_reports(folder: str, run: str) -> dict[str, str]:
@@ -108,3 +110,32 @@ def _damaged_file(path: str) -> str:
         except (OSError, ValueError):
             return str(name)
     return ""
+
+
+def survey(folder: str, cluster: str | None) -> Data:
+    """Return ``saved_states`` of a HostState. ``cluster``: None on a host without a keeper.
+
+    If a cluster has come back with an older state than its last, the next manifest notes that.
+    """
+    paths = sorted(glob(f"{escape(folder)}/*-????????T??????Z-*[0-9]"))
+    manifests = [{**read_json(f"{path}/{MANIFEST}"), "path": path} for path in paths]
+    states = [m for m in manifests if fits(m, HISTORY) and cluster in (None, m["cluster"])]
+    if not states:
+        return {}
+    states.sort(key=lambda state: state["number"])
+    return {
+        "newest": states[-1]["path"],
+        "format": _format(states[-1]),
+        "passed_over": list(_damaged(states, paths)),
+    }
+
+
+def _format(state: Data) -> int:
+    return int(state.get("format") or 1)
+
+
+def _damaged(states: Sequence[Data], paths: Sequence[str]) -> Iterator[Data]:
+    noted = {name for state in states for name in state.get("passed_over") or ()}
+    for path in paths:
+        if path.rpartition("/")[2] in noted:
+            yield {"path": path, "number": path.rpartition("-")[2]}

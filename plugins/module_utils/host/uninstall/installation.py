@@ -37,7 +37,7 @@ from ..installed.ownership import (
     inside,
 )
 from ..installed.running import ENVIRONMENT_FILES
-from ..jars.shared_jars import repositories
+from ..jars.jar_folder import repositories
 from ..notes.notes import IN_MEMORY
 from ..system.machine import read_text
 from ..system.process import processes

@@ -34,13 +34,12 @@ from ..routes import confirmed_routing
 from ..session import Session
 from .application_check import ApplicationCheck
 from .attention import flagged, needs_attention, of_nodes, of_routes, of_slices, with_plays
-from .compared_hosts import stale_locks, with_hosts
+from .compared_hosts import stale_locks, with_hosts, with_tls_change
 from .host_history import of_april_builds, of_crashes, of_saved_states, with_identities
 from .lost_members import without_effects
 from .lost_states import with_lost_states
 from .member_advice import of_changes, of_members
 from .open_matters import of_unset_overrides, of_warnings
-from .tls_change import with_tls_change
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."

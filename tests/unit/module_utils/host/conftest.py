@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import relocation
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import shared_jars
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import jar_folder
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall import (
     installation,
     removal,
@@ -18,7 +18,7 @@ from support.hosts.installed_hosts import Host
 
 @pytest.fixture
 def host(tmp_path, monkeypatch):
-    for module in (installation, removal, relocation, shared_jars):
+    for module in (installation, removal, relocation, jar_folder):
         monkeypatch.setattr(module, "UNIT", str(tmp_path / "units" / "%s.service"))
     monkeypatch.setattr(installation, "IN_MEMORY", [str(tmp_path / "%s.former")])
     monkeypatch.setattr(installation, "COPIES", str(tmp_path / "%s-before-adopt"))

@@ -7,10 +7,10 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.action import _aether_credentials
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.description import (
     digest,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials import next_start
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_plan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.key_rotation import (
@@ -97,5 +97,5 @@ def test_what_the_role_writes_under_a_running_node(changes, of_host, code):
     inventory = inventory_with(**{"cluster_secret": SECRET, **changes})
     running = {"key_digests": [digest(ADMIN["key"])]}
     seen = {"active": True, "peers": [], "secret_digest": "", "credentials": running, **of_host}
-    refusals = next_start.refusals(inventory, seen)
+    refusals = _aether_credentials.refusals(inventory, seen)
     assert next((refusal.code for refusal in refusals), None) == code

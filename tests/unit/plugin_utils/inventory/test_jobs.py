@@ -11,7 +11,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import state_copies
+from ansible_collections.pragmatica.aether.plugins.action import aether_state
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.jobs import job_of
 from support.hosts.disks import LocalDisks
 from support.plays.checked_commands import checked
@@ -77,11 +77,11 @@ def disks(tmp_path):
 def leave(disks, folder, text):
     folder.mkdir(exist_ok=True)
     (folder / "state.json").write_text(text)
-    return state_copies.leave_on_hosts(disks, str(folder))
+    return aether_state.leave_on_hosts(disks, str(folder))
 
 
 def fetched(disks, path):
-    found = state_copies.from_hosts(disks, path)
+    found = aether_state.from_hosts(disks, path)
     return found and Path(found[0], "state.json").read_text()
 
 
@@ -113,7 +113,7 @@ def test_states_without_their_jars_push_out_no_complete_one(disks, tmp_path):
         folder.mkdir(exist_ok=True)
         (folder / "state.json").write_text("no JARs")
         saved = {"path": str(folder), "changed": True, "msg": "", "warnings": ["incomplete"]}
-        result = state_copies.kept_for_later(job, disks, {**saved, "missing_jars": ["a:b:1"]})
+        result = aether_state.kept_for_later(job, disks, {**saved, "missing_jars": ["a:b:1"]})
     assert result["msg"].endswith("=6-incomplete") and result["warnings"] == ["incomplete"]
     assert (fetched(disks, "0"), fetched(disks, "6-incomplete")) == ("complete", "no JARs")
 

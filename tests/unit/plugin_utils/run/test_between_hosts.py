@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.between_hosts import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import (
     demand_after,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState

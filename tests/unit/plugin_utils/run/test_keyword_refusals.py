@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.keyword_refusals import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.play_refusals import (
     wrong_keywords,
 )
 

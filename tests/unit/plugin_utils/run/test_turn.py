@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     node,
     node_change,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import started_members, turn
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import turn
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
 from support.plays.actions import action
@@ -41,7 +41,7 @@ def own_run(tmp_path, monkeypatch):
     monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path / "run"))
     monkeypatch.setattr(turn, "LONGEST_TURN", 0.2)
     monkeypatch.setattr(turn, "WORKERS_START_WITHIN", 0.0)
-    monkeypatch.setattr(started_members, "BACK_WITHIN", 1.0)
+    monkeypatch.setattr(aether_node, "BACK_WITHIN", 1.0)
     monkeypatch.setattr(aether_node, "SECOND_OPINION", 0.5)
     turn._lock_file.cache_clear()
     yield

@@ -6,10 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
+from ....cluster.applications.needs import Route
 from ....cluster.look import Look
-from ....cluster.members.client_changes import balancer_lines, key_lines, routes_needing_a_key
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Plan
 from ...session import Session
@@ -21,6 +21,13 @@ NEW_SECRET = (
     " your clients with the playbooks authority and monitoring, and remove"
     " aether_previous_cluster_secret."
 )
+GETS_TLS = (
+    "The application's port changes to HTTPS. Get the CA's certificate with the playbook authority,"
+    " and let the load balancer verify the members. In HAProxy, these are the lines:"
+)
+LOSES_TLS = "The application's port changes to plain HTTP. Change the load balancer to that."
+SERVER = "  server {name} {socket} ssl verify required ca-file /etc/aether-ca.pem"
+GETS_KEYS = "The management API will need an API key. If you have an exporter, run monitoring next."
 
 
 def open_routes(session: Session, look: Look) -> list[str] | None:
@@ -52,3 +59,25 @@ def changes_for_clients(
 def _application_socket(host: Host) -> tuple[str, str]:
     address = host.socket.rpartition(":")[0]
     return host.id, f"{address}:{host.wanted.ports['aether_app_http_port']}"
+
+
+def routes_needing_a_key(routes: Iterable[Route]) -> list[str]:
+    """List the routes that everybody may use without keys, and only callers with a key after."""
+    return sorted({f"{r.method} {r.path}" for r in routes if r.users in ("unspecified", "")})
+
+
+def balancer_lines(had_tls: bool, gets_tls: bool, sockets: Sequence[tuple[str, str]]) -> list[str]:
+    """``sockets``: each member's name, with the address and port of its application."""
+    if had_tls == gets_tls:
+        return []
+    if not gets_tls:
+        return [LOSES_TLS]
+    return [GETS_TLS, *(SERVER.format(name=name, socket=socket) for name, socket in sockets)]
+
+
+def key_lines(routes: Sequence[str]) -> list[str]:
+    """Describe the first keys of a cluster. ``routes``: those that will need one."""
+    if not routes:
+        return [GETS_KEYS, "No route of the applications will need a key."]
+    heading = "These routes are not declared public, and will need a key of aether_api_keys:"
+    return [GETS_KEYS, heading, *(f"  {route}" for route in routes)]

@@ -16,9 +16,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applicat
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.data.own_backup import (
     enabled_backup,
+    repositories,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.switchover import (
-    backups,
     checks,
     stages,
 )
@@ -284,8 +284,8 @@ def test_nothing_is_copied_or_deployed_after_a_failed_check_of_the_target():
 )
 def test_a_shared_backup_repository_is_refused(own, environment, address, is_shared):
     section = {"enabled": True, "path": "/srv/backup", "remote": "git@git.example.org:ops/kv.git"}
-    blue = side("blue", "active", backups=backups.repositories(enabled_backup(section, {}), "same"))
-    of_green = backups.repositories(enabled_backup({**section, **own}, environment), address)
+    blue = side("blue", "active", backups=repositories(enabled_backup(section, {}), "same"))
+    of_green = repositories(enabled_backup({**section, **own}, environment), address)
     findings = checks.obstacles(blue, side("green", NEW, backups=of_green), ["build"])
     sentences = " ".join(finding.sentence for finding in findings)
     assert ("of [backup]" in sentences) == is_shared

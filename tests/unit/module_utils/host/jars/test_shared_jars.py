@@ -14,7 +14,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import written_files
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import shared_jars
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import jar_folder
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import (
     JarFolder,
 )
@@ -64,7 +64,7 @@ class Pair:
         """Write the unit and the repository, as the step of a play does."""
         common = {"archive": None, "secret_content": None, "shared": False}
         common.update(owner=USER, group=GROUP)
-        unit = {"path": shared_jars.UNIT % name, "directory": False, "content": self.unit(name)}
+        unit = {"path": jar_folder.UNIT % name, "directory": False, "content": self.unit(name)}
         folder = {"path": str(self.host.root / "lib" / name / "repository"), "directory": True}
         files = [{**common, **unit}, {**common, **folder}]
         module = SimpleNamespace(
@@ -142,7 +142,7 @@ def test_the_first_node_keeps_its_jars(pair, layout):
 
 def test_a_second_node_that_reads_the_home_keeps_its_jars(pair):
     unit = pair.host.root / "units/green.service"
-    unit.write_text(shared_jars.OPTION.sub("", unit.read_text()))
+    unit.write_text(jar_folder.OPTION.sub("", unit.read_text()))
     CHANGES["uninstall"](pair)
     assert (pair.in_home / PLACE).read_bytes() == pair.jar
 

@@ -6,7 +6,7 @@
 
 import json
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.states.state_history import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.states.state_reports import (
     survey,
 )
 

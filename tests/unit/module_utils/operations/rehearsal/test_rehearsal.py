@@ -13,13 +13,13 @@ from unittest import mock
 from urllib.parse import urlsplit
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.action._aether_rehearsal import Rehearsal
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.recording import RecordingClient
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal import (
     run as rehearsal,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal.rows import Row
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.rehearsal import Rehearsal
 from simrc4.disk import LayeredDisk
 from simrc4.world import World
 from support.plays.rc4_plays import environment_of

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     attention,
-    tls_change,
+    compared_hosts,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
@@ -27,7 +27,9 @@ def advised_plays(running, wanted):
     endpoint = "n1=https://n1:8080" if wanted.get("aether_tls") else "n1=http://n1:8080"
     data = {"endpoint": endpoint, "seen": seen, "wanted": wanted_node(wanted, "n1", seen)}
     errors = [attention.flagged("tls", "")]
-    found = tls_change.with_tls_change(errors, cluster(gone("n1", "tls")), [Host.from_data(data)])
+    found = compared_hosts.with_tls_change(
+        errors, cluster(gone("n1", "tls")), [Host.from_data(data)]
+    )
     return [entry.play for entry in attention.with_plays(found)]
 
 

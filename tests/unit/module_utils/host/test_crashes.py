@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.crashes import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.inspection import (
     recent_crashes,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (

@@ -4,7 +4,9 @@
 
 """The exceptions in a node's journal."""
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.exceptions import root_causes
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.switchover.journals import (
+    root_causes,
+)
 
 JOURNAL = """\
 07:44:50.100 [p-1] ERROR o.e.Loader.logError() - cart: java.lang.reflect.InvocationTargetException
