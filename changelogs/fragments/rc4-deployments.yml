@@ -9,6 +9,7 @@ minor_changes:
     so also with ``aether_release_file``, and when another playbook imports it.
   - On 1.0.0-rc4, a section of ``aether_config`` whose name resembles one of the node gets a warning.
 bugfixes:
+  - A scheduled task that you have paused is paused again in a new version of its slice, and after a rollback.
   - On 1.0.0-rc4, ``deploy`` keeps the count of a slice that was scaled up. It returned to the blueprint's.
   - On 1.0.0-rc4, a dry run refuses an invalid blueprint, a topic without a subscriber, and a route that
     two slices have.

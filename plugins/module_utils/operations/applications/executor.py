@@ -11,6 +11,7 @@ ends with an error may have been made (docs/product.md 7). So only the members' 
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 
 from ...api.client import Answer, Write
@@ -29,6 +30,7 @@ from ...cluster.applications.slice_plan import (
 )
 from ...cluster.look import Look
 from ..session import Session
+from ..state import pauses
 from ..via_leader import WriteFailed, ask, write_through
 from .follow import NOT_TAKEN_AFTER, Watch, wait_until_removed
 from .messages import listed
@@ -78,6 +80,7 @@ class Executor:
             return
         if self.plan.applies:
             wait_until_removed(self.session, minimums(self.plan))
+            pauses.remember(self.session)
         try:
             self._send_and_wait()
         except AetherError as error:
@@ -90,6 +93,7 @@ class Executor:
         watch = Watch(self.session, {} if self.plan.step == "replace" else self.plan.running)
         self._send()
         self.wait(watch)
+        pauses.pause_again(self.session)
 
     # --- sending
 
@@ -187,6 +191,8 @@ class Executor:
 
         def poll() -> Polled:
             look = session.observe()
+            with suppress(AetherError):  # a task runs as soon as its first instance has started
+                pauses.pause_again(session)
             for entry in watch.check(look, self.expected) if watch else ():
                 self.expect(entry)
             shortfall.update(look, goal or self.expected)

@@ -11,12 +11,15 @@ set outlasts it, and an interrupted run leaves no pause that looks like theirs.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from weakref import WeakKeyDictionary
 
 from ...api.management.scheduled_task import Task
 from ...saving.tasks import STANDBY_NOTE, as_note, from_note
 from ..applications.released import write_note
 from ..session import Session
 from ..via_leader import ask, write_through
+
+_remembered: WeakKeyDictionary[Session, set[Task]] = WeakKeyDictionary()
 
 
 def read_tasks(session: Session) -> Mapping[Task, bool]:
@@ -27,6 +30,21 @@ def pause(session: Session, tasks: Collection[Task]) -> None:
     """Pause listed tasks until people resume them. Raises AetherError."""
     _set_paused(session, tasks, True)
     _note(session, _noted(session).difference(tasks))
+
+
+def remember(session: Session) -> None:
+    """Read people's pauses, once in a session: a rollback needs them, too. Raises AetherError."""
+    if session not in _remembered:
+        paused = {task for task, is_paused in read_tasks(session).items() if is_paused}
+        of_people = paused - _noted(session) if paused else paused
+        _remembered[session] = {task.in_any_version for task in of_people}
+
+
+def pause_again(session: Session) -> None:
+    """Pause the remembered tasks in each version that is listed now. Raises AetherError."""
+    if wanted := _remembered.get(session):
+        running = [task for task, is_paused in read_tasks(session).items() if not is_paused]
+        _set_paused(session, [task for task in running if task.in_any_version in wanted], True)
 
 
 def pause_for_standby(session: Session, tasks: Collection[Task]) -> None:

@@ -36,6 +36,7 @@ from support.hosts.keeper_hosts import Hosts, keeper_program, shorten_waits
 
 pytestmark = pytest.mark.usefixtures("quick_checks")
 
+RESUME_IN_NEW_VERSION = "/api/v1/scheduled-tasks/resume/jobs.bill/org.example:cart:2.0.0/bill"
 BINDINGS = [("scheduled", "sweep"), ("scheduled", "bill"), ("stream", "onOrder")]
 MANIFEST = [
     f"reactive.{number}.{key}={value}"
@@ -202,7 +203,8 @@ def test_a_new_version_on_the_target_gets_the_pauses_of_the_source(tmp_path):
         source = fingerprint(cluster)
         cluster.task(side, check="paused", source_state=source)
         release(cluster, "2.0.0")
-        assert paused(cluster) == []
+        assert paused(cluster) == ["bill"]  # the standby has paused the other one
+        cluster.request("n1", "POST", RESUME_IN_NEW_VERSION)
         cluster.task(side, check="paused", source_state=source)
         assert paused(cluster) == ["bill", "sweep"]
         cluster.task(side, check="resumed")
@@ -230,3 +232,18 @@ def test_what_a_target_has_from_its_own_backup_is_refused_or_removed(tmp_path, m
         cluster.task(state, path=path)
         cluster.task(side, check="equal", source_state=source)
         assert fingerprint(cluster) == source
+
+
+@pytest.mark.parametrize("switch", ["", "slice_fail", "app_errors"])
+@pytest.mark.lengthy
+def test_a_pause_outlasts_a_new_version_and_its_rollback(tmp_path, switch):
+    with Members(tmp_path).start_all() as cluster:
+        release(cluster)
+        cluster.request("n1", "POST", f"/api/v1/scheduled-tasks/pause/jobs.bill/{CART}/bill")
+        if switch:
+            cluster.switch_all(**{switch: "1.1.0"})
+            with pytest.raises(AetherError, match="Restored the previous state"):
+                release(cluster, "1.1.0")
+        else:
+            release(cluster, "1.1.0")
+        assert paused(cluster) == ["bill"]
