@@ -87,7 +87,7 @@ options:
     type: bool
     default: false
   allow_overload:
-    description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
+    description: The value of C(aether_allow_overload).
     type: bool
     default: false
   key_role:

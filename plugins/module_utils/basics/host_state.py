@@ -79,6 +79,7 @@ class HostState:
     keeper_collection: str = ""  # the version that has installed the keeper
     standby: Mapping[str, str] = field(default_factory=dict)  # its phase in a switchover
     last_id: str = ""  # on rc4, where an id never starts twice
+    has_had_seat: bool = False  # since a playbook last started its node
     full_restart: str = ""  # the state that an unfinished one has saved
     interrupted_run: Data = field(default_factory=dict)  # its playbook and options
     restart_since: str = ""  # the start of a restart that aether_window has paused

@@ -46,7 +46,8 @@ argument_specs:
         default: false
         description: >-
           Stop or remove members even if each of the others would then use more than 90 % of its
-          CPU, or if a slice would have fewer instances.
+          CPU, or if a slice would have fewer instances. Grow a cluster that has data
+          although its members use that much.
       aether_slice_instances:
         version_added: 0.10.0
         type: raw

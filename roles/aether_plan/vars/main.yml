@@ -5,7 +5,7 @@
 # plugins/plugin_utils/run/host_plan.py has the fields, and the order of the parts.
 aether__host_plan: "{{ aether__for_host.host_plan }}"
 # Only a refusal needs this, and on busy processors it takes 15 s.
-aether__seconds_of_load: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
+aether__seconds_of_load: "{{ 0 if aether_change == 'full_restart' or aether_allow_overload | bool else 0.5 }}"
 # In a user's play, the Batch of plugins/plugin_utils/run/batch.py.
 aether__own_play: {}
 aether__change: "{{ aether__own_play.wanted.change | default(aether_change) }}"

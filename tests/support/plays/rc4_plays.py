@@ -69,6 +69,7 @@ class Site:
     ``kill_in``: the play is killed at that one of its writes, pauses and tasks on hosts.
     ``on_pause``: called in each pause. ``config``: what aether_config adds to aether.toml.
     ``reads_logs``: whether the hosts tell which of their copies are damaged.
+    ``tells_seats``: whether they tell that their node has had a seat. They have no saved states.
     ``load``: the load average of each host, which has two cores.
     ``touched``: the members whose service a play has stopped or started.
     """
@@ -82,6 +83,7 @@ class Site:
         self.release = "aaaaaaaaaaaa"
         self.config = ""
         self.reads_logs = True
+        self.tells_seats = False
         self.load = 0.5
         self.kill_in = None
         self.on_pause = None
@@ -251,6 +253,7 @@ class Site:
             "active": unit.host in self.world.running,
             "enabled": unit.is_enabled,
             "last_id": "".join(unit.history.used_ids()[-1:]),
+            "has_had_seat": self.tells_seats and unit.history.has_had_seat,
             "peers": peers,
             "members": unit.lines,
             "has_launcher": unit.has_launcher,

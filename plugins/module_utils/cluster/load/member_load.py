@@ -195,5 +195,18 @@ def overload(
     return Finding("overload", sentence, "aether_allow_overload")
 
 
+def growth_overload(loads: Sequence[Load]) -> Finding | None:
+    """A refusal if the members are critically busy already, else None."""
+    _count, cpu = left_with(loads)
+    if cpu is None or not is_overloaded(cpu):
+        return None
+    sentence = (
+        f"The members' hosts use {100 * cpu:.0f} % of their processors. A growth can then cost the"
+        " majority, and with it all entities, streams and durable topics. Lower the load, give the"
+        " hosts more processors, or set aether_allow_overload=true."
+    )
+    return Finding("overload", sentence, "aether_allow_overload")
+
+
 def is_overloaded(cpu: float) -> bool:
     return round(cpu, 9) > THRESHOLDS["cpu.usage"][1]

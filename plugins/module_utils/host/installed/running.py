@@ -18,10 +18,11 @@ from typing import Any
 
 from ...api.redaction import is_secret_option
 from ...basics.errors import Data, with_code
+from ...basics.files import read_json
 from ..config.description import digest, permissions_of, setting_digests, unit_digests
 from ..config.sections import settings_in
 from ..jars.node_jar import april_refusal
-from ..notes.notes import RUNNING, USED_IDS
+from ..notes.notes import LAUNCHES, RUNNING, USED_IDS
 from ..notes.pending_files import originals
 from ..system.machine import read_text
 from ..system.process import DELETED, jar_in
@@ -65,6 +66,7 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
         "command": without_secrets(command),
         "running_jar": process.open_file(jar_in(command))[1].removesuffix(DELETED),
         "last_id": "".join(read_text(given["data_dir"] + "/" + USED_IDS).split()[-1:]),
+        "has_had_seat": bool(read_json(given["data_dir"] + "/" + LAUNCHES).get("has_had_seat")),
         "drop_ins": settings,
         "digests": {path: digest(text) for path, text in texts.items()},
         "secret_digest": digest(secret) if secret else "",

@@ -32,12 +32,16 @@ def data_lost_by(
         return DataLoss()
     names = read_names(session, look)
     if names is None:
-        names = [UNKNOWN] if look.reliable else _names_in_saved_states(session, hosts)
+        names = [UNKNOWN] if look.reliable else _names_when_down(session, order, hosts)
     return DataLoss(names, is_allowed)
 
 
-def _names_in_saved_states(session: Session, hosts: Sequence[Host]) -> list[str]:
+def _names_when_down(session: Session, order: Plan, hosts: Sequence[Host]) -> list[str]:
+    """A cluster that never formed had no data. An interrupted full restart has asked already."""
     states = choose(HostStates(hosts).keepers, is_asked=True).candidates
+    has_run = any(host.state.has_had_seat or host.state.lacks_adapter for host in hosts)
+    if has_run and not (states or order.restore):
+        return [UNKNOWN]
     return sorted({name for state in states for name in _names_in(session, state)})
 
 

@@ -14,17 +14,19 @@ from ....api.deadlines import leave
 from ....basics.findings import LABEL, Finding, Opening, about
 from ....cluster.applications.migrations import in_effect, still_migrating
 from ....cluster.load.capacity import SCALE_SLICE
-from ....cluster.load.member_load import Load, overload
+from ....cluster.load.member_load import Load, growth_overload, overload
 from ....cluster.look import Look
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Plan, Step, Want
 from ....cluster.members.refusals import MAY_BE_ONLY_COPY, found
+from ....cluster.members.seats import Seats
 from ....cluster.model import View
 from ....cluster.remedies import command_for
 from ....cluster.report import short
 from ....cluster.symptoms import wrong_identity
 from ....host.installed.belonging import names_one_of
 from ....saving import restart_journal
+from ...data.copy_reading import read_names
 from ...session import SHORTEST_LOOK, Session
 from .comparison import is_disk_full
 from .hung_nodes import hung
@@ -144,7 +146,21 @@ def too_busy(
     return without_place(look, _leaving(plan, want), command) + ([busy] if busy else [])
 
 
+def can_overload(session: Session, look: Look, plan: Plan) -> bool:
+    """Tell whether the load counts. For add_node it does if a cluster with data gets new seats.
+
+    Seats that are open already allow no stop, so nothing must keep them from being filled.
+    """
+    if plan.change != "add":
+        return True
+    seats = Seats(look)
+    opens_seats = any(step.seats > max(len(seats.voters), seats.wanted) for step in plan.steps)
+    return opens_seats and bool(seats.voters) and not plan.anew and read_names(session, look) != []
+
+
 def overloaded_by(plan: Plan, want: Want, loads: Sequence[Load]) -> Finding | None:
+    if plan.change == "add":
+        return growth_overload(loads)
     stops = _leaving(plan, want)
     restarts = any(s.action == "restart" for s in plan.steps)
     return overload(loads, stops, restarts) if stops or restarts else None

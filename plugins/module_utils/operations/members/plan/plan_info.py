@@ -44,7 +44,7 @@ from .new_access import changes_for_clients
 from .old_member import after_its_stop, its_stop
 from .ordering import find_order
 from .other_releases import april_builds, later_releases, other_releases, unreadable_backups
-from .plan_checks import interrupted, obstacles, overloaded_by, too_busy
+from .plan_checks import can_overload, interrupted, obstacles, overloaded_by, too_busy
 from .planned_counts import planned_counts
 from .previous_build import previous_release, rollback_notes
 from .refusal_advice import member_refusals
@@ -112,7 +112,8 @@ def run(params: Options, session: Session) -> Data:
     if want.change != "full_restart":
         if not (order.anew and want.phase):  # else this plan finishes it
             refusals += interrupted(look, hosts)
-        if steps and look.answering and want.change != "add" and not params["allow_overload"]:
+        checks_load = steps and look.answering and not params["allow_overload"]
+        if checks_load and can_overload(session, look, order):
             loads = _loads(session, look, order, want, hosts)
             refusals += too_busy(scaled, order, want, loads, params["command"])
 

@@ -7,8 +7,12 @@
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load.member_load import Load
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    plan_info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (
     member_process,
@@ -100,3 +104,60 @@ def test_a_full_restart_needs_its_own_consent(site):
 def test_a_cluster_without_data_loses_none():
     plan = formed().plan("full_restart")
     assert "contents" not in " ".join([*plan["summary"], *plan["remaining"]])
+
+
+def refusals_of(site, change, **options):
+    return [each["code"] for each in site.plan(change, on_refusal="report", **options)["refusals"]]
+
+
+def test_a_cluster_that_has_run_needs_the_consent_without_a_saved_state(site):
+    site.tells_seats = True
+    site.shut_down(*site.names)
+    assert refusals_of(site, "start") == ["data_loss"]
+    assert refusals_of(site, "start", allow_data_loss=True) == []
+    assert refusals_of(site, "full_restart", phase="stopping") == []
+
+
+def test_an_interrupted_first_forming_needs_no_consent():
+    site = Site()
+    site.tells_seats = True
+    plan = site.plan()
+    site.admit(plan)
+    site.step(plan["steps"][0])
+    site.shut_down("n1")
+    assert site.plan()["anew"]
+
+
+def use_processors(monkeypatch, cpu):
+    def measure(_session, look, *_more):
+        return [Load(view.id, cpu=cpu) for view in look.answering]
+
+    monkeypatch.setattr(plan_info, "measure", measure)
+    monkeypatch.setattr(plan_info, "measure_again", measure)
+
+
+@pytest.mark.parametrize(
+    ("streams", "cpu", "codes"), [(ORDERS, 0.91, ["overload"]), (ORDERS, 0.9, []), ("", 0.99, [])]
+)
+def test_a_growth_is_refused_with_data_and_overload(monkeypatch, streams, cpu, codes):
+    site = formed(streams=streams)
+    use_processors(monkeypatch, cpu)
+    site.names += ["n4", "n5"]
+    assert refusals_of(site, "add") == codes
+    assert refusals_of(site, "add", allow_overload=True) == []
+
+
+def test_overload_does_not_keep_a_dead_seat_empty(site, monkeypatch):
+    use_processors(monkeypatch, 0.99)
+    site.shut_down("n3")
+    site.world.advance(60)
+    assert [step["node"] for step in site.plan("add")["steps"]] == ["n3"]
+
+
+def test_overload_does_not_keep_open_seats_empty(site, monkeypatch):
+    site.names += ["n4", "n5"]
+    plan = site.plan("add", allow_overload=True)
+    site.admit(plan)
+    site.step(plan["steps"][0])
+    use_processors(monkeypatch, 0.99)
+    assert site.plan("add")["steps"][-1]["node"] == "n5"
