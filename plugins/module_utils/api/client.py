@@ -42,9 +42,8 @@ from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble, at_port
 from .exchange import Connections, Incoming, NoResponse, Outgoing
 from .not_yet import PAUSE, Patience, says_not_yet
-from .proxy import proxy_of
 from .request_log import Request, log_request
-from .routing import OUT_OF_REACH, Way, current_way
+from .routing import OUT_OF_REACH, Way, current_way, proxy_of
 from .standard_http import StandardConnections
 from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner, parse_answer

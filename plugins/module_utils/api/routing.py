@@ -15,6 +15,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Protocol
+from urllib.parse import urlsplit
+from urllib.request import getproxies, proxy_bypass
 
 OUT_OF_REACH = "out_of_reach"  # the kind of a trouble that says nothing about the member
 
@@ -54,3 +56,16 @@ def connect_directly(address: str, port: int, timeout: float) -> socket.socket:
     connection = socket.create_connection((address, port), timeout)
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     return connection
+
+
+def proxy_of(url: str) -> str:
+    """Name the proxy that httpx takes from the environment, for messages. Empty without one.
+
+    The name has its host and port, and no user or password.
+    """
+    target = urlsplit(url)
+    proxies = getproxies()
+    proxy = proxies.get(target.scheme) or proxies.get("all")
+    if not proxy or proxy_bypass(target.netloc):
+        return ""
+    return proxy.rpartition("://")[2].rpartition("@")[2].rstrip("/")

@@ -23,7 +23,7 @@ from ..cluster.applications.blueprints import (
     made_of,
     with_counts,
 )
-from ..cluster.applications.count_holds import without_holds
+from ..cluster.applications.count_rule import without_holds
 from ..cluster.applications.succession import with_id
 from .state import Kept, Part, State, is_same
 

@@ -15,7 +15,7 @@ from typing import Any, Callable, NamedTuple
 
 from ..api.untrusted import printable
 from ..basics.names import base, version_of
-from ..cluster.load.built_in_threshold import without_built_in
+from ..cluster.load.member_load import without_built_in
 from ..cluster.report import short
 from .blueprint_files import note_of
 from .state import Kept, State, Thresholds, dormant, is_same, is_version_of

@@ -19,7 +19,7 @@ from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.applications.blueprint_text import without_version
 from ...module_utils.cluster.members.member_step import MemberStep
 from ...module_utils.host.jars.archive import RESOURCES, UnfitJar, opened
-from ...module_utils.operations.members.plan.previous_build import changed_builds
+from ...module_utils.operations.members.plan.other_releases import changed_builds
 from ...module_utils.saving.saved import Saved
 from ...module_utils.saving.state import dormant
 from .launcher import FILES

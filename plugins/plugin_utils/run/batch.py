@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ...module_utils.cluster.members.host import read_hosts
-from ...module_utils.operations.members.plan.applying import change_for, differing
+from ...module_utils.operations.members.plan.hosts import change_for, differing
 from ..ansible_compat.keywords import play_keywords
 from ..hosts.facts import for_plan
 from ..inventory.cluster import Inventory, members_of

@@ -13,11 +13,18 @@ from types import MappingProxyType
 
 from ...module_utils.basics.standby import Standby
 from ...module_utils.basics.times import utc
-from ...module_utils.cluster.members.member_step import PARTS, PLAIN_PARTS, Graceful, MemberStep
+from ...module_utils.cluster.members.member_step import (
+    AFTER_HOOK,
+    BALANCER,
+    PARTS,
+    PLAIN_PARTS,
+    Graceful,
+    MemberStep,
+    UnfinishedStep,
+)
 from ...module_utils.cluster.members.plan import Step
-from ...module_utils.cluster.members.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.host.notes.maintenance import MARK
-from ...module_utils.operations.members.plan.old_member import its_stop
+from ...module_utils.operations.members.plan.old_nodes import its_stop
 from ..inventory.variables import Variables, value_of
 from ..run_state import HeldLock, HostResults, RunState
 from .steps_left import needs_window

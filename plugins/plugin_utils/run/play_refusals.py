@@ -13,7 +13,7 @@ from ansible import context
 
 from ...module_utils.basics.errors import with_code
 from ...module_utils.basics.names import LOOPBACK
-from ...module_utils.cluster.members.unfinished_step import AFTER_HOOK, UnfinishedStep
+from ...module_utils.cluster.members.member_step import AFTER_HOOK, UnfinishedStep
 from ..ansible_compat.connections import LOCAL
 from ..ansible_compat.keywords import play_keywords
 from ..inventory.cluster import Inventory, members_of

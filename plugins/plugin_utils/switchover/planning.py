@@ -35,7 +35,7 @@ from ...module_utils.cluster.switchover.plan import (
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
 from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
-from ...module_utils.operations.members.plan.new_access import balancer_lines, key_lines
+from ...module_utils.operations.members.plan.client_effects import balancer_lines, key_lines
 from ...module_utils.saving import saved
 from ..hosts.facts import setting_errors
 from ..hosts.inventory_jar import jar_checksum

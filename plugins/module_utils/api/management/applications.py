@@ -8,8 +8,7 @@ from __future__ import annotations
 
 from ...cluster.applications.migrations import FAILED, Schema
 from ...cluster.applications.needs import Route
-from ...cluster.applications.route_owners import routes_of_slices
-from ...cluster.applications.routes import MemberRoutes, RouteTable, route_name
+from ...cluster.applications.routes import MemberRoutes, RouteTable, route_name, routes_of_slices
 from ...cluster.model import ACTIVE
 from ..client import Client, Endpoint, Write
 from ..reading import (

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Requests about blueprints and their slices."""
+"""Requests about blueprints, their slices, and the scheduled tasks and consumers of those."""
 
 from __future__ import annotations
 
@@ -29,6 +29,7 @@ from ..reading import (
     read,
 )
 from .events import ANY_NODE, Events
+from .scheduled_task import Task
 from .settings import Settings
 
 ANY_SLICE = "a slice"
@@ -38,6 +39,9 @@ LATEST = 2**33  # seconds since 1970 that a date can still show
 NO_JAR = "Artifact not found in "
 MOST_STREAMS = 20  # that a message names
 DEPLOYMENT_OVER = ("COMPLETED", "ROLLED_BACK", "FAILED")
+
+TASKS = "/api/v1/scheduled-tasks"
+CONSUMERS = "/api/v1/streams/declarative-consumers"
 
 
 class Blueprints(Events, Settings):
@@ -158,6 +162,20 @@ class Blueprints(Events, Settings):
             for entry in read(client, endpoint, "/api/v1/deploy").objects("deployments")
         ]
 
+    def scheduled_tasks(self, client: Client, endpoint: Endpoint) -> dict[Task, bool]:
+        """Read each task, and whether it is paused (docs/product.md 9)."""
+        entries = read(client, endpoint, TASKS).objects("tasks")
+        return {_task(entry): bool(entry.get("paused", FLAG)) for entry in entries}
+
+    def consumers(self, client: Client, endpoint: Endpoint) -> set[Task]:
+        return {_task(entry) for entry in read(client, endpoint, CONSUMERS).objects("consumers")}
+
+    def set_paused(self, task: Task, paused: bool) -> Write:
+        path = f"{TASKS}/pause" if paused else f"{TASKS}/resume"
+        for part in task:
+            path = below(path, part)
+        return "POST", path, None
+
     def _present(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> Entries:
         """These blueprints, without those that were deleted just now."""
         return list(filter(None, (self.blueprint(client, endpoint, identity) for identity in ids)))
@@ -206,3 +224,7 @@ class Blueprints(Events, Settings):
             wanted.update({a: instances for a, instances in counts.items() if base(a) not in names})
         in_blueprints = {a: n for a, n in wanted.items() if a in counts}
         return wanted, in_blueprints if len(wanted) > count else wanted
+
+
+def _task(entry: Fields) -> Task:
+    return Task(entry.exact("configSection"), entry.artifact("artifact"), entry.exact("method"))

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ...basics.release import MASKS
-from ...cluster.load.built_in_threshold import without_built_in
+from ...cluster.load.member_load import without_built_in
 from ..client import Client, Endpoint, Write
 from ..reading import NUMBER, Entries, below, read, read_list
 from ..untrusted import printable

@@ -29,7 +29,6 @@ from ..reading import (
 )
 from ..untrusted import printable
 from .blueprints import Blueprints
-from .handlers import Handlers
 from .own_answers import STATUS, member_name, of_node
 from .settings import DEFAULT_THRESHOLDS
 
@@ -38,7 +37,7 @@ FORMING = "GENESIS_PENDING"
 HEARD = ("Member", "Departing")  # states in a node's membership
 
 
-class Views(Blueprints, Handlers):
+class Views(Blueprints):
     def read_view(self, client: Client, endpoint: Endpoint) -> View:
         """A member that cannot be read has a view with its ``trouble``.
 

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads aether_slice_instances, and computes how many instances it gives each slice."""
+"""Reads aether_slice_instances, and computes how many instances it gives each slice.
+
+Thresholds that no load reaches keep the autoscaler from these slices.
+"""
 
 from __future__ import annotations
 
@@ -12,15 +15,27 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from difflib import get_close_matches
 
+from ...basics.errors import Data
 from ...basics.findings import Finding
 from ...basics.limits import NAME_LENGTH
 from ...basics.names import base, is_artifact
 from ..report import short, some
-from .blueprints import FEWEST_INSTANCES, LOWEST_MINIMUM, Slice
+from .blueprint_text import with_lines
+from .blueprints import FEWEST_INSTANCES, LOWEST_MINIMUM, Blueprint, Slice, from_toml
 
 VARIABLE = "aether_slice_instances"
 AMOUNT = re.compile(r"([0-9]{1,6})(?:\.0+)? ?(%?)")  # Jinja's round and / give 3.0
 AMOUNTS = "a whole number from 1, or a share of the members from 1% to 100%"
+
+# These hold whatever count a slice has, so scaling needs no new blueprint. maxInstances would: the
+# autoscaler falls back to it from a higher count (docs/product.md 9).
+THRESHOLDS = frozenset({"scaleUpThreshold", "scaleDownThreshold"})
+# Part of stored files. Other words here would make the thresholds in those the user's.
+HOLD = (
+    "# pragmatica.aether holds the count against the autoscaler.\n"
+    "scaleUpThreshold = 1e300\n"
+    "scaleDownThreshold = -1e300\n"
+)
 
 
 @dataclass(frozen=True)
@@ -211,3 +226,23 @@ def lowering_warnings(
         f"Warning: the blueprint lowers instance counts: {describe_changes(before, lowered)}. To"
         f" keep them, set {VARIABLE}."
     ]
+
+
+def with_holds(blueprint: Blueprint, artifacts: Collection[str]) -> Blueprint:
+    """Return the blueprint with these slices held, except those with a threshold of their own."""
+
+    def needs_hold(entry: Data) -> bool:
+        return entry.get("artifact") in artifacts and THRESHOLDS.isdisjoint(entry)
+
+    return _with_text(blueprint, with_lines(blueprint.text, HOLD, needs_hold))
+
+
+def without_holds(blueprint: Blueprint) -> Blueprint:
+    """Return the blueprint without the thresholds of ``with_holds``."""
+    return _with_text(blueprint, blueprint.text.replace(HOLD, ""))
+
+
+def _with_text(blueprint: Blueprint, text: str) -> Blueprint:
+    if text == blueprint.text:
+        return blueprint
+    return from_toml(text)[0] or blueprint

@@ -27,6 +27,9 @@ Sections = Mapping[str, frozenset[str]]  # artifact -> the sections that name it
 NOT_SERVING = {LOADED, FAILED, *LEAVING}
 MOST_NAMED = 3  # routes in one sentence
 
+BySlice = Mapping[str, frozenset[str]]
+VERSION = re.compile(r"/v\d+(?=/|$)")
+
 
 def route_name(method: str, path: str) -> str:
     """Name a route as a node matches it: by its path up to the first parameter."""
@@ -165,3 +168,27 @@ def hosts_of(look: Look, artifact: str) -> frozenset[str]:
     """Find the members that run a slice."""
     entries = look.witness.placed.get(artifact, ())
     return frozenset(entry.node for entry in entries if entry.state not in NOT_SERVING)
+
+
+def routes_of_slices(declared: BySlice, hosts: BySlice, table: RouteTable) -> BySlice:
+    """Name the routes of each slice as a member's table does. The API tells only a part.
+
+    ``declared`` has only the slices that the leader runs. Any other slice gets the remaining routes
+    that the table forwards to exactly its ``hosts``.
+    """
+    routes = {
+        artifact: frozenset(_as_mounted(route, table) for route in own_routes)
+        for artifact, own_routes in declared.items()
+    }
+    remaining = set(table).difference(*routes.values())
+    for artifact in hosts.keys() - declared.keys():
+        forwarded = frozenset(route for route in remaining if table[route] == hosts[artifact])
+        if forwarded:
+            routes[artifact] = forwarded
+    return routes
+
+
+def _as_mounted(route: str, table: RouteTable) -> str:
+    """Leave out the version, if the node takes it from a header instead of the path."""
+    unversioned = [route[: part.start()] + route[part.end() :] for part in VERSION.finditer(route)]
+    return next((name for name in (route, *unversioned) if name in table), route)

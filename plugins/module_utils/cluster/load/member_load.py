@@ -21,6 +21,9 @@ THRESHOLDS = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.8, 0.85)}
 BUSY = THRESHOLDS["cpu.usage"][0]
 IDLE = 0.3
 
+# The alert threshold that each node adds by itself (docs/product.md 9).
+BUILT_IN = ("entity.checkpoint.lag.max", (5000.0, 10000.0))
+
 
 @dataclass(frozen=True)
 class Machine:
@@ -210,3 +213,10 @@ def growth_overload(loads: Sequence[Load]) -> Finding | None:
 
 def is_overloaded(cpu: float) -> bool:
     return round(cpu, 9) > THRESHOLDS["cpu.usage"][1]
+
+
+def without_built_in(
+    thresholds: Mapping[str, tuple[float, float]],
+) -> dict[str, tuple[float, float]]:
+    """Leave BUILT_IN out unless it has other levels, because an empty cluster shows it, too."""
+    return {metric: levels for metric, levels in thresholds.items() if (metric, levels) != BUILT_IN}

@@ -38,6 +38,10 @@ PARTS = (
 PLAIN_PARTS = frozenset({"change", "quorum_after"})
 STATES = {"join": "started", "stop": "stopped"}  # of aether_node; all other actions restart
 
+AFTER_HOOK = "after-hook"
+BALANCER = "balancer"
+ACTIONS = ("restart", "reboot", "start", "stop")
+
 
 @dataclass(frozen=True)
 class Graceful:
@@ -76,7 +80,7 @@ class MemberStep:
 
     # For a run that resumes
     built_at: str = ""
-    unfinished_at_start: str = ""  # the host's note, see unfinished_step.py
+    unfinished_at_start: str = ""  # the host's note, see UnfinishedStep
     unfinished_at_end: str = ""  # what an earlier run has left, and this one cannot do
 
     def numbered(self, text: str, is_done: bool) -> str:
@@ -104,3 +108,26 @@ class MemberStep:
         own["planned"] = Step.from_data(data)
         own["graceful"] = Graceful(**data["graceful"]) if data.get("graceful") else None
         return cls(**own)
+
+
+@dataclass(frozen=True)
+class UnfinishedStep:
+    """A host's note of what has to follow its member's change. The cluster cannot show that.
+
+    Stored as one line, such as ``reboot after-hook balancer``.
+    """
+
+    action: str = ""  # aether_action
+    parts: frozenset[str] = frozenset()
+
+    @classmethod
+    def from_line(cls, line: str) -> UnfinishedStep:
+        """Read a note. Unknown words are dropped, because hooks get the action."""
+        action, _blank, parts = line.partition(" ")
+        if action not in ACTIONS:
+            return cls()
+        return cls(action, frozenset(parts.split()) & {AFTER_HOOK, BALANCER})
+
+    def as_line(self) -> str:
+        """Write the note. Empty if nothing is left to do."""
+        return " ".join([self.action, *sorted(self.parts)]) if self.parts else ""

@@ -19,7 +19,6 @@ from ..model import LOCKED
 from .ids import fresh_number, id_of, name_in
 from .launch_rules import FOUNDERS, SIZES
 from .live_change import LiveChange, growth_steps
-from .lost_hosts import way_without
 from .plan import UNFINISHED, Observed, Plan, Start, Step, Want
 from .refusals import (
     FOREIGN,
@@ -28,13 +27,14 @@ from .refusals import (
     refusal,
     refuse,
     still_running,
+    way_without,
     with_removed,
     wrong_hosts,
     wrong_names,
     wrong_nodes,
 )
+from .seats import are_founders_stuck, stuck_members
 from .situation import Situation
-from .stuck_nodes import are_founders_stuck, stuck_members
 
 NO_HOST = (
     "The inventory has %d hosts for the cluster's %d seats. Add a host for %s, and run the playbook"

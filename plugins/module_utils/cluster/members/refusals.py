@@ -10,6 +10,7 @@ from collections.abc import Collection, Sequence
 
 from ...basics.findings import Finding
 from ..look import Look
+from .launch_rules import SIZES
 from .plan import Step, Want
 from .seats import Seats
 from .situation import Situation
@@ -158,6 +159,15 @@ ROTATION = (
     "Rotate a key in two steps. First add the new key to aether_api_keys, and run rolling_restart."
     " Then set aether_api_key to it, run monitoring if you have an exporter, remove the old key,"
     " and run rolling_restart again."
+)
+
+IS_DOWN = (
+    "The cluster is down, and the host of {names} does not answer. A new cluster needs at least"
+    " three hosts, and all of them must be up. If that host can come back, start it, and run site."
+)
+STOPS_ALL = (
+    "The host of {names} does not answer, and this change forms a new cluster, which needs all of"
+    " its hosts. If that host can come back, start it first."
 )
 
 
@@ -318,3 +328,26 @@ def unsafe_to_write(look: Look, allow_starting: bool = False) -> list[Finding]:
         return not_in_inventory(look, look.absent)
     starting = [view.id for view in look.answering if not view.ready]
     return found(no_majority=look.why_not("majority"), starting=not allow_starting and starting)
+
+
+def way_without(lost: Sequence[str], others: int, is_down: bool) -> str:
+    """Write the sentences before the command that forms a cluster without these silent members.
+
+    ``others``: the number of hosts that are left.
+    """
+    names = ", ".join(lost)
+    problem = (IS_DOWN if is_down else STOPS_ALL).format(names=names)
+    command = "run this command" if is_down else "run this command with your other options"
+    return f"{problem} To go on without {names}, {_fit_size(others)}{command}."
+
+
+def _fit_size(hosts: int) -> str:
+    """Say how to get a number of hosts with which a cluster forms. Empty if this is one."""
+    missing = min((size - hosts for size in SIZES if size >= hosts), default=0)
+    if not missing:
+        return ""
+    new_hosts = "one new host" if missing == 1 else f"{missing} new hosts"
+    addition = f"add {new_hosts} to the cluster's group in the inventory"
+    if hosts > min(SIZES):
+        return f"{addition}, or one more member to aether_remove. Then "
+    return f"{addition}. Then "

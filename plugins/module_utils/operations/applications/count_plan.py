@@ -12,7 +12,6 @@ from dataclasses import dataclass, field, replace
 from ...basics.errors import Data, Options
 from ...basics.option_names import named
 from ...cluster.applications.blueprints import Blueprint, Slice, with_counts, with_scaled_counts
-from ...cluster.applications.count_holds import with_holds
 from ...cluster.applications.count_rule import (
     CountRule,
     RuledCounts,
@@ -21,6 +20,7 @@ from ...cluster.applications.count_rule import (
     lowering_warnings,
     read_rule,
     scaled_counts,
+    with_holds,
 )
 from ...cluster.applications.slice_plan import Policy
 from ...cluster.look import Look

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...cluster.applications.blueprints import Blueprint
-from ...cluster.applications.count_holds import with_holds
+from ...cluster.applications.count_rule import with_holds
 from ...cluster.members.refusals import unsafe_to_write
 from ...cluster.report import short, some
 from ..session import Session

@@ -83,16 +83,14 @@ def _expect_records(client: Client, endpoint: Endpoint, partition: int) -> None:
 def _repeat(cluster: ScratchCluster, request: Callable[[Client, Endpoint], None]) -> None:
     """Send a request to the leader until it succeeds. Raises AetherError with its last error."""
     session = cluster.session
-    errors = []
 
     def poll() -> Polled:
         try:
             session.ask(able(session)[0], request)
         except (AetherError, EndpointTrouble) as error:
-            errors.append(str(error))
             session.observe()
-            return False, errors[-1]
+            return False, str(error)
         return True, "The stream answers."
 
-    if not session.wait(poll, PATIENCE, longest_pause=SOON).met:
-        raise AetherError("differs", errors[-1])
+    waited = session.wait(poll, PATIENCE, longest_pause=SOON)
+    expect(waited.met, waited.last)

@@ -29,7 +29,7 @@ from ...cluster.applications.blueprints import Blueprint, Document
 from ...cluster.applications.failures import removed_by_product
 from ...cluster.look import Look
 from ...cluster.report import columns
-from ...saving import saved, stored, tasks
+from ...saving import saved, stored
 from ...saving.agreement import agreement
 from ...saving.blueprint_files import after_rollbacks, text_of, whole_file
 from ...saving.difference import Difference, difference
@@ -39,6 +39,7 @@ from ...saving.wanted_counts import with_wanted_counts
 from ..applications.jars import LARGEST_DOWNLOAD, LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
+from .pauses import STANDBY_NOTE, from_note
 from .unset_overrides import as_state
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
@@ -156,8 +157,8 @@ class Gathered:
         listed = dialect.scheduled_tasks(client, endpoint) if view.targets else {}
         paused = frozenset(task for task, is_paused in listed.items() if is_paused)
         overrides = as_state(dialect.overrides(client, endpoint))
-        pauses = paused - tasks.from_note(overrides)
-        overrides.pop(tasks.STANDBY_NOTE, None)
+        pauses = paused - from_note(overrides)
+        overrides.pop(STANDBY_NOTE, None)
         return State(
             tuple(_kept(d, view.minimums) for d in shown),
             dict(view.targets),

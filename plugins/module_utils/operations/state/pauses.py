@@ -10,15 +10,17 @@ set outlasts it, and an interrupted run leaves no pause that looks like theirs.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Mapping
 from weakref import WeakKeyDictionary
 
 from ...api.management.scheduled_task import Task
-from ...saving.tasks import STANDBY_NOTE, as_note, from_note
+from ...saving.stored import fits
 from ..applications.released import write_note
 from ..session import Session
 from ..via_leader import ask, write_through
 
+STANDBY_NOTE = "aether-standby-tasks"  # a configuration override; never part of a saved state
 _remembered: WeakKeyDictionary[Session, set[Task]] = WeakKeyDictionary()
 
 
@@ -86,4 +88,19 @@ def _noted(session: Session) -> set[Task]:
 
 
 def _note(session: Session, tasks: Collection[Task]) -> None:
-    write_note(session, STANDBY_NOTE, as_note(tasks), "note the tasks that the standby pauses")
+    write_note(session, STANDBY_NOTE, _as_note(tasks), "note the tasks that the standby pauses")
+
+
+def _as_note(tasks: Collection[Task]) -> str:
+    return json.dumps(sorted(tasks)) if tasks else ""
+
+
+def from_note(overrides: Mapping[str, str | None]) -> set[Task]:
+    """Read the tasks that the standby has paused. A damaged note has none."""
+    try:
+        entries = json.loads(overrides.get(STANDBY_NOTE) or "[]")
+    except (ValueError, RecursionError):
+        return set()
+    if not fits(entries, [[str]]):
+        return set()
+    return {Task(*entry) for entry in entries if len(entry) == len(Task._fields)}

@@ -17,7 +17,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from ...api.client import Write
+from ...api.client import EndpointTrouble, Write
 from ...api.management.scheduled_task import Task
 from ...api.untrusted import printable
 from ...basics.errors import AetherError, Data, Options
@@ -46,9 +46,8 @@ from ..applications.configured import has_backup
 from ..applications.jars import Jars, unlisted_members
 from ..routes import check_routes, read_routing
 from ..session import Session
-from ..via_leader import failing_with, key_refusals, refused, write_through
+from ..via_leader import able, failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
-from .backup import wait_until_restored
 from .gathered import ALLOWABLE, Gathered, check_source, store
 from .unset_overrides import note_unset, set_unset
 
@@ -469,3 +468,27 @@ class Restore:
             raise AetherError("not_settled", text, left=left)
         if self.params["since"]:
             self.downtime = round(time.time() - stable_for - self.params["since"], 1)
+
+
+def wait_until_restored(session: Session, timeout: float) -> None:
+    """Wait until a new cluster has restored its own backup (docs/product.md 3), and takes writes.
+
+    Raises AetherError.
+    """
+
+    def takes_writes() -> Polled:
+        leader = session.endpoint_of(able(session)[0])
+        try:
+            session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
+        except EndpointTrouble as error:
+            if error.trouble.kind != "unauthorized":  # the next write reports such a key
+                return False, f"Aether restores its backup ({error})"
+        return True, "Aether has restored its backup"
+
+    waited = session.wait(takes_writes, timeout)
+    if not waited.met:
+        message = (
+            f"Nothing is restored yet: after {waited.seconds:.0f} s, {waited.last}. Run this"
+            " again, and it continues."
+        )
+        raise AetherError("not_settled", message, left=[])

@@ -24,7 +24,7 @@ from ...cluster.remedies import command_for
 from ...cluster.report import columns
 from ..measuring import measure
 from ..session import Session, common_result
-from .lost_members import outdated_line
+from .member_advice import outdated_line
 
 PERIODS = 7
 ARGUMENT_SPEC = {

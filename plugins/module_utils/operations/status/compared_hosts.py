@@ -19,8 +19,9 @@ from .attention import flagged
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
 CAUSES = ("not_ours", "missing_jar", "overridden", "masked", "newer_release", "firewall")
-EFFECTS = ("tls", "silent")
-CHANGED = (
+
+TLS_EFFECTS = ("tls", "silent")
+TLS_CHANGED = (
     "The members run {running} TLS, and aether_tls says otherwise, so their health is unknown. If"
     " that is a mistake, correct aether_tls. Otherwise all members must restart at once, which"
     " stops every slice."
@@ -91,7 +92,7 @@ def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
 
 
 def with_tls_change(others: Sequence[Finding], look: Look, hosts: Sequence[Host]) -> list[Finding]:
-    """Put one finding in the place of each member's error.
+    """If the inventory turns TLS on or off, put one finding in the place of each member's error.
 
     The files tell it, because a handshake with a plain port may only time out.
     """
@@ -99,9 +100,9 @@ def with_tls_change(others: Sequence[Finding], look: Look, hosts: Sequence[Host]
     if look.answering or not (running and all(map(_has_other_tls, running))):
         return list(others)
     turns_on = "=https:" in running[0].endpoint
-    sentence = CHANGED.format(running="without" if turns_on else "with")
+    sentence = TLS_CHANGED.format(running="without" if turns_on else "with")
     change = flagged("tls_changed", sentence, before="false" if turns_on else "true")
-    return [*(entry for entry in others if entry.code not in EFFECTS), change]
+    return [*(entry for entry in others if entry.code not in TLS_EFFECTS), change]
 
 
 def _has_other_tls(host: Host) -> bool:

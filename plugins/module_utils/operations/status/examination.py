@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 
+from ...api.untrusted import printable
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.standby import Standby
@@ -21,6 +22,7 @@ from ...cluster.applications.migrations import holding, in_effect
 from ...cluster.applications.routes import Routing
 from ...cluster.look import Look
 from ...cluster.members.host import Host
+from ...cluster.operator_warnings import open_warnings
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers
 from ...saving.versions import Report
@@ -32,14 +34,18 @@ from ..members.plan.comparison import Comparison
 from ..members.plan.hung_nodes import with_causes
 from ..routes import confirmed_routing
 from ..session import Session
+from ..state.unset_overrides import NOTE, read_unset
 from .application_check import ApplicationCheck
 from .attention import flagged, needs_attention, of_nodes, of_routes, of_slices, with_plays
 from .compared_hosts import stale_locks, with_hosts, with_tls_change
-from .host_history import of_april_builds, of_crashes, of_saved_states, with_identities
-from .lost_members import without_effects
-from .lost_states import with_lost_states
-from .member_advice import of_changes, of_members
-from .open_matters import of_unset_overrides, of_warnings
+from .host_history import (
+    of_april_builds,
+    of_crashes,
+    of_saved_states,
+    with_identities,
+    with_lost_states,
+)
+from .member_advice import of_changes, of_members, without_effects
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
@@ -51,6 +57,11 @@ UNFINISHED = (
 )
 KEEPERS_CONFIRM = 6.0  # seconds
 DAMAGE_SHOWS = 45.0  # seconds until a damaged copy can be told from one that catches up
+
+UNSET = (
+    "The secret configuration override {key} was not restored, because no backup has its value. Set"
+    " it with the module aether_settings. If you no longer need it, remove the override {note}."
+)
 
 
 @dataclass
@@ -109,8 +120,8 @@ class Examination:
             *(stale_locks(hosts) if compares else ()),  # the lock refuses the other remedies
             *of_crashes(hosts),  # a start does not help such a member for long
             *with_hosts(self._of_cluster(), self.compared, self.look),
-            *of_unset_overrides(session),
-            *of_warnings(session, self.look),
+            *_of_unset_overrides(session),
+            *_of_warnings(session, self.look),
             *_count_drift(session, self.params),
         ]
         if compares:
@@ -200,3 +211,20 @@ def _count_drift(session: Session, params: Options) -> list[Finding]:
     with suppress(AetherError):  # the blueprints could be read a moment ago
         to_fix += unheld_counts(session, plan.counts)
     return to_fix
+
+
+def _of_warnings(session: Session, look: Look) -> list[Finding]:
+    """Quote Aether's open critical warnings, once for each code and subject."""
+    events = session.ask_witness(session.dialect.operator_warnings) or ()
+    warnings = {(each.code, each.subject): each for each in open_warnings(events, look.witness)}
+    return [
+        flagged("operator_warning", f"Aether warns of {each.code} on {each.member}: {each.summary}")
+        for each in warnings.values()
+    ]
+
+
+def _of_unset_overrides(session: Session) -> list[Finding]:
+    return [
+        flagged("unset_override", UNSET.format(key=key, note=NOTE + key))
+        for key in map(printable, read_unset(session))
+    ]

@@ -33,7 +33,7 @@ from .attention import attention_lines, route_lines
 from .compared_hosts import guest_lines, not_compared
 from .document import SUBSETS, gather
 from .examination import Examination
-from .lost_members import outdated_line
+from .member_advice import outdated_line
 
 DEFAULT = ["members", "lifecycle", "slices"]
 ARGUMENT_SPEC = {

@@ -11,15 +11,13 @@ from dataclasses import replace
 
 from ...basics.findings import Finding
 from ...cluster.look import Look
+from ...cluster.members.host import FILTER_MISSING
 from ...cluster.members.ids import name_in
 from ...cluster.members.launch_rules import SIZES
-from ...cluster.members.lost_hosts import way_without
-from ...cluster.members.refusals import OUTDATED
-from ...cluster.members.seats import Seats
-from ...cluster.members.stuck_nodes import are_founders_stuck
+from ...cluster.members.refusals import OUTDATED, way_without
+from ...cluster.members.seats import Seats, are_founders_stuck
 from ...cluster.remedies import REMEDIES, play_for
 from .attention import flagged, of_nodes
-from .lost_members import removal, replacement
 
 ANEW = "site bootstraps the cluster, and restores the saved state."
 HALTED = (
@@ -50,6 +48,20 @@ UNHEALTHY = (
     *("split_views", "not_on_duty"),
 )
 OF_SETUP = tuple(code for code in REMEDIES if not play_for(code) and code not in UNHEALTHY)
+
+GONE = "%s: the member does not run, and the inventory lacks its host."
+# The inventory and the peer lists differ. The playbook that ends this also renews the filters.
+OTHER_MEMBERS = {
+    *("not_added", "not_in_inventory", "not_removed", "not_replaced", "still_alive", "id_changed"),
+    *("lost_hosts", "foreign", "wrong_id"),
+}
+# The code of a finding -> the codes that must be fixed first, because its playbook would refuse.
+CAUSES = {
+    "down": {"no_adapter"},
+    "former_address": {"not_replaced"},
+    "former_addresses": {"not_replaced"},
+    "firewall": {*OTHER_MEMBERS, "former_addresses"},
+}
 
 
 def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
@@ -138,3 +150,65 @@ def _unhealthy(look: Look, new: Collection[str]) -> list[Finding]:
         if reason.node not in new:
             causes.setdefault(reason.node, replace(reason, remedy=remedy))
     return list(causes.values())
+
+
+def outdated_line(look: Look) -> list[str]:
+    """Build the line above the table, whose numbers leave these members out."""
+    names = ", ".join(look.absent_running)
+    line = f"The inventory lacks {names}, and may be outdated. Only the others were asked."
+    return [line, ""] if names else []
+
+
+def removal(dead: Sequence[str]) -> Finding:
+    sentence = f"{GONE % ', '.join(dead)} {_if_it_returns(())} Otherwise remove the member."
+    return flagged("not_removed", sentence, nodes=",".join(dead))
+
+
+def replacement(dead: Sequence[str], new: Sequence[str]) -> Finding:
+    """Advise to replace members that the inventory lacks. ``new``: hosts that are no members."""
+    sentences = [
+        GONE % ", ".join(dead),
+        _if_it_returns(new),
+        "Otherwise replace the member.",
+        *_successors(dead, new),
+    ]
+    return flagged("not_replaced", " ".join(sentences), node=dead[0], nodes=",".join(dead))
+
+
+def without_effects(to_fix: Sequence[Finding]) -> list[Finding]:
+    """Leave out each finding whose cause is shown.
+
+    A missing packet filter leaves the ports open, so its finding stays, after all others.
+    """
+    shown = {entry.code for entry in to_fix}
+    effects = [entry for entry in to_fix if not shown.isdisjoint(CAUSES.get(entry.code, ()))]
+    open_ports = [entry for entry in effects if entry.evidence == FILTER_MISSING]
+    return [*(entry for entry in to_fix if entry not in effects), *open_ports]
+
+
+def _if_it_returns(new: Sequence[str]) -> str:
+    without_new = f" take {', '.join(new)} out of aether_nodes," if new else ""
+    return f"If a host can come back, put it back into aether_nodes,{without_new} and run site."
+
+
+def _successors(dead: Sequence[str], new: Sequence[str]) -> list[str]:
+    if len(dead) == 1 and not new:
+        return [f"To replace {dead[0]}, first add a new host to the inventory."]
+    if len(dead) == 1:
+        return [f"{', '.join(new)} is new and can replace it, without aether_node_id."]
+    pairs = [
+        f"{host} is new and can replace {member}: first give it 'aether_node_id: {member}' in the"
+        " inventory."
+        for member, host in zip(dead, new)
+    ]
+    lacking = [
+        f"To replace {member}, first add a host with 'aether_node_id: {member}' to the inventory."
+        for member in dead[len(new) :]
+    ]
+    return [*pairs, *lacking, *added_later(new[len(dead) :])]
+
+
+def added_later(hosts: Sequence[str]) -> list[str]:
+    names = ", ".join(hosts)
+    sentence = f"Keep {names} out of aether_nodes until the replacement is done."
+    return [sentence] if hosts else []

@@ -22,7 +22,7 @@ from ...cluster.switchover.sides import Expected
 from ...saving.fingerprint import not_from
 from ..session import Session
 from ..state import pauses
-from ..state.backup import wait_until_restored
+from ..state.state import wait_until_restored
 from ..via_leader import ask, write_through
 from .survey import read_fingerprint
 

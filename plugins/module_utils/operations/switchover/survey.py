@@ -16,7 +16,7 @@ from ...saving.fingerprint import fingerprint
 from ...saving.keepers import ask_keepers
 from ...saving.state import declared_counts
 from ..data.copy_reading import read_names
-from ..members.plan.new_access import open_routes
+from ..members.plan.client_effects import open_routes
 from ..members.step.health_checks import HealthChecks
 from ..members.step.trial import application_of
 from ..session import Session

@@ -9,7 +9,7 @@ import asyncio
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.api import API
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications import (
-    route_owners as routes,
+    routes,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.step import (

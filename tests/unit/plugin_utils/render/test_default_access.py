@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.r
     text_of,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    new_access,
+    client_effects,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     NodeFiles,
@@ -98,11 +98,11 @@ def test_a_password_is_named_if_a_weaker_caller_can_read_it(variables, is_readab
 def test_only_routes_without_a_security_of_their_own_get_closed():
     securities = ("PUBLIC", "UNSPECIFIED", "AUTHENTICATED", "ROLE:admin")
     routes = [Route("GET", f"/{security}", security) for security in securities]
-    assert new_access.routes_needing_a_key(routes) == ["GET /UNSPECIFIED"]
+    assert client_effects.routes_needing_a_key(routes) == ["GET /UNSPECIFIED"]
 
 
 def test_the_balancer_gets_a_line_for_each_member_only_when_tls_begins():
     sockets = [("n1", "10.0.0.11:8070")]
-    assert new_access.balancer_lines(True, True, sockets) == []
-    line = new_access.balancer_lines(False, True, sockets)[-1]
+    assert client_effects.balancer_lines(True, True, sockets) == []
+    line = client_effects.balancer_lines(False, True, sockets)[-1]
     assert line.startswith("  server n1 10.0.0.11:8070 ssl verify required")

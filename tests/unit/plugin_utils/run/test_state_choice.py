@@ -10,7 +10,9 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.limits import STATE_FILE
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import lost_states
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
+    host_history,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
     flagged,
 )
@@ -173,7 +175,7 @@ def test_an_interrupted_full_restart_resumes_unless_the_keepers_have_moved_on():
 def test_status_and_save_state_name_the_interrupted_playbook(note, command):
     states = hosts_with(note=note, **ONE_COPY)
     down = cluster(*map(gone, THREE), ids=THREE)
-    (finding,) = lost_states.with_lost_states([flagged("down", "")], down, states.hosts)
+    (finding,) = host_history.with_lost_states([flagged("down", "")], down, states.hosts)
     assert (finding.code, finding.values) == ("interrupted", {"command": command})
     assert f"Run {command} with" in refusal(state_choice.before_backup, states, {}).message
 
@@ -181,7 +183,7 @@ def test_status_and_save_state_name_the_interrupted_playbook(note, command):
 def test_an_interrupted_playbook_does_not_hide_an_unreachable_host():
     states = hosts_with(note=RECOVERY, **{**ONE_COPY, "n3": SILENT})
     down = cluster(*map(gone, THREE), ids=THREE)
-    findings = lost_states.with_lost_states([], down, states.hosts)
+    findings = host_history.with_lost_states([], down, states.hosts)
     assert "cannot be reached: n3." in findings[-1].sentence
     assert "aether_node_id" in findings[-1].sentence
 
@@ -190,7 +192,7 @@ def test_an_interrupted_playbook_needs_no_host_that_it_removes_as_dead():
     note = {**RECOVERY, "options": {"aether_remove": "n3,n4", "aether_remove_dead": "true"}}
     states = hosts_with(note=note, **{**ONE_COPY, "n3": SILENT})
     down = cluster(*map(gone, THREE), ids=THREE)
-    (finding,) = lost_states.with_lost_states([], down, states.hosts)
+    (finding,) = host_history.with_lost_states([], down, states.hosts)
     assert "cannot be reached" not in finding.sentence
 
 
@@ -198,7 +200,7 @@ def test_an_interrupted_playbook_does_not_hide_what_refuses_it():
     states = hosts_with(note=RECOVERY, **ONE_COPY)
     down = cluster(*map(gone, THREE), ids=THREE)
     others = [flagged("overridden", ""), flagged("masked", ""), flagged("down", "")]
-    findings = lost_states.with_lost_states(others, down, states.hosts)
+    findings = host_history.with_lost_states(others, down, states.hosts)
     assert [finding.code for finding in findings] == ["overridden", "masked", "interrupted"]
 
 

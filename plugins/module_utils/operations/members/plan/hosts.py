@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the options ask of a plan, and what the hosts tell it."""
+"""What the options ask of a plan, what the hosts tell it, and which change they need."""
 
 from __future__ import annotations
 
@@ -11,7 +11,8 @@ from collections.abc import Sequence
 from ....basics.errors import Options
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Observed, Want
-from .comparison import release_of
+from ....cluster.quorum import majority
+from .comparison import needs_restart, release_of
 
 
 def wanted(params: Options, hosts: Sequence[Host]) -> Want:
@@ -77,3 +78,24 @@ def is_outdated(host: Host) -> bool:
     """Whether the node runs another release than the inventory names, or starts with one next."""
     releases = {release_of(host), host.state.release}
     return bool(host.settings.wanted_release) and releases != {host.settings.wanted_release}
+
+
+def change_for(hosts: Sequence[Host], removes: bool) -> str:
+    """Choose the most urgent change. Its plan names the differences that it leaves."""
+    if removes:
+        return "remove"
+    running = [host for host in hosts if host.state.active]
+    size = min((len(host.state.peers) for host in running), default=0)
+    unseen = [host for host in hosts if not host.is_reached]
+    if not running or len(running) + len(unseen) < majority(size):
+        return "start"
+    if 0 < size < len(hosts):
+        return "add"
+    if any(map(is_outdated, running)):
+        return "upgrade"
+    return "restart" if differing(hosts) else "start"
+
+
+def differing(hosts: Sequence[Host]) -> list[str]:
+    """List the running members that a restart would change."""
+    return [host.id for host in hosts if needs_restart(host, hosts)]

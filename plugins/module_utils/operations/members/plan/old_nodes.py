@@ -4,7 +4,8 @@
 
 """Finds members that still run on another host than the one that the inventory gives them.
 
-Such a member looks as if it were down, and a step would start a second node with its id.
+Such a member looks as if it were down, and a step would start a second node with its id. If it is
+to be replaced, the plan looks ahead to its stop.
 """
 
 from __future__ import annotations
@@ -14,16 +15,16 @@ from dataclasses import replace
 from functools import partial
 from urllib.parse import urlsplit
 
-from ....api.client import Endpoint
+from ....api.client import Endpoint, EndpointTrouble
 from ....basics.findings import Finding
 from ....cluster.look import Look
 from ....cluster.members.host import Host
-from ....cluster.members.plan import Want
+from ....cluster.members.plan import Before, Step, Want
 from ....cluster.model import View
 from ....cluster.remedies import command_for, play_for
 from ...session import Session
 from ...status.attention import flagged
-from ...status.lost_members import added_later
+from ...status.member_advice import added_later
 from .addresses import former_entries, former_host, moved_members
 from .identities import ABOUT_HEALTH, ABOUT_LISTS
 
@@ -137,3 +138,30 @@ def _is_connected(look: Look, node: str) -> bool:
 def _new_hosts(look: Look, hosts: Sequence[Host]) -> list[str]:
     members = look.in_peer_lists
     return [host.id for host in hosts if members and host.id not in members]
+
+
+def with_next_leader(session: Session, look: Look, replaced: str) -> Look:
+    """Predict the look after this member has stopped: if it leads, another one does then."""
+    followers = [view for view in look.views_with_state if view.leader == replaced]
+    if look.leader or not followers:
+        return look
+    first = min(followers, key=lambda view: view.id)
+    try:
+        leading = session.ask(first.id, session.dialect.as_leader, first)
+    except EndpointTrouble:
+        return look
+    views = [leading if view is first else view for view in look.views]
+    views = [replace(view, leader=first.id) if view.leader == replaced else view for view in views]
+    return replace(look, views=tuple(views))
+
+
+def its_stop(replaced: str, in_sync: Collection[str]) -> Step:
+    """Make the stop on the old host, which comes before the steps of the plan."""
+    running = tuple(sorted({replaced, *in_sync}))
+    reason = f"{replaced} stops for good on its old host, before its successor starts."
+    return Step(replaced, "stop", running, reason, before=Before(running=running))
+
+
+def after_its_stop(steps: Sequence[Step]) -> tuple[Step, ...]:
+    """Count that stop as the first step: check mode compares only the first with the cluster."""
+    return tuple(replace(step, number=step.number + 1, count=step.count + 1) for step in steps)

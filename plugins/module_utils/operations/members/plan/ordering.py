@@ -2,27 +2,33 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Asks the members, and lets the planner order the steps. Waits while a refusal may pass."""
+"""Asks the members, and lets the planner order the steps. Waits while a refusal may pass.
+
+A restart takes over what an earlier run has done that has not come to its end.
+"""
 
 from __future__ import annotations
 
+import time
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
+from itertools import groupby
 from typing import NamedTuple
 
+from ....basics.errors import AetherError
 from ....basics.findings import Finding
+from ....basics.times import seconds_of
 from ....basics.waiting import Polled
 from ....cluster.look import Look
 from ....cluster.members.host import Host
-from ....cluster.members.plan import Observed, Plan, Want
+from ....cluster.members.plan import Observed, Plan, Step, Want
 from ....cluster.members.planner import plan_members
 from ...data.whole_copies import damaged_members
 from ...session import Session
 from .hung_nodes import safe_to_stop, stopped_first
-from .old_member import with_next_leader
-from .old_nodes import running_elsewhere
+from .old_nodes import running_elsewhere, with_next_leader
 from .plan_checks import migrating, silent
-from .resume import restart_began, restarted_since
 
 # Refusals that often pass -> what the plan waits for.
 PASSING = {
@@ -34,6 +40,9 @@ PASSING = {
     "in_between": "Waiting for a running node to become a healthy member, or to halt.",
 }
 PATIENCE = 30.0  # seconds
+
+# Seconds. The window opens every day, so a restart that is older has been given up.
+NOTE_LASTS = 7 * 24 * 3600.0
 
 
 class Ordered(NamedTuple):
@@ -101,3 +110,74 @@ def _awaited(ordered: Ordered) -> list[str]:
     if may_still_form and ordered.order.steps and not ordered.order.restore:
         awaited.append("All nodes run, and may still form their cluster.")
     return awaited
+
+
+def seconds_since(text: str) -> float:
+    """Seconds from a time such as 2026-01-31T12:00:00Z until now; 0 for an empty text."""
+    try:
+        return max(0.0, time.time() - seconds_of(text)) if text else 0.0
+    except ValueError:
+        sentence = "aether_since is '%s'. Write a time in UTC such as 2026-01-31T12:00:00Z."
+        raise AetherError("bad_input", sentence % text) from None
+
+
+def restart_began(since: str, hosts: Sequence[Host], look: Look) -> str:
+    """Members that have started since then do not restart again. Empty for a new restart.
+
+    ``since``: from the user. When ``aether_window`` ends a restart, the host of the next member
+    gets a note. It counts for a run with that host, until that member has started again.
+    """
+    notes = []
+    for host in hosts:
+        noted = host.state.restart_since if host.in_play else ""
+        with suppress(ValueError):  # a damaged note: every member restarts
+            uptime = look.uptimes.get(host.id, 0.0)
+            if noted and 0 <= time.time() - seconds_of(noted) <= min(uptime, NOTE_LASTS):
+                notes.append(noted)
+    return since or max(notes, default="")
+
+
+def restarted_since(began: str, hosts: Sequence[Host], look: Look) -> list[str]:
+    """List the members that have started since ``began``, and have had their maintenance.
+
+    A recent start proves nothing of that: a member also starts after failed patches, or a crash.
+    """
+    within = seconds_since(began)
+    unmaintained = [h.id for h in hosts if h.settings.maintenance and not _is_maintained(h, began)]
+    started = [v.id for v in look.answering if v.uptime is not None and v.uptime < within]
+    return [name for name in started if name not in unmaintained]
+
+
+def _is_maintained(host: Host, began: str) -> bool:
+    try:
+        return seconds_of(host.state.maintained_at) >= seconds_of(began)
+    except ValueError:  # a new restart, or no usable note
+        return False
+
+
+def in_order(steps: Sequence[Step], look: Look, order: Sequence[str]) -> tuple[Step, ...]:
+    """Put neighbouring restarts into ``order``, if each leaves the cluster as it finds it.
+
+    A new cluster forms in that order, as it would with such an inventory.
+    """
+    if not look.answering and all(step.action == "form" and step.node in order for step in steps):
+        starts = sorted(steps, key=lambda step: order.index(step.node))
+        nodes = tuple(step.node for step in starts)
+        return tuple(
+            replace(step, start=replace(step.start, earlier=nodes[:number]))
+            for number, step in enumerate(starts)
+        )
+
+    def is_free(step: Step) -> bool:
+        keeps_peers = look.peer_lists.get(step.node) == set(step.peers)
+        is_plain = step.action == "restart" and keeps_peers
+        return is_plain and step.node in look.healthy and step.node in order
+
+    ordered: list[Step] = []
+    for are_free, neighbours in groupby(steps, is_free):
+        if are_free:
+            moved = sorted(neighbours, key=lambda step: order.index(step.node))
+            ordered += [replace(step, reason=f"{step.node} restarts.") for step in moved]
+        else:
+            ordered += neighbours
+    return tuple(ordered)

@@ -34,19 +34,23 @@ from ...session import Session, common_result
 from ...status.capacity_info import machines_of
 from ...via_leader import key_refusals, refused
 from ..step.trial import describe_trial
-from .applying import in_order
-from .client_effects import effect_on_clients
+from .client_effects import changes_for_clients, effect_on_clients
 from .compared_plan import drift
 from .hosts import left_out_by_limit, observed, wanted
 from .later_refusals import refused_later
 from .lost_data import data_lost_by
-from .new_access import changes_for_clients
-from .old_member import after_its_stop, its_stop
-from .ordering import find_order
-from .other_releases import april_builds, later_releases, other_releases, unreadable_backups
+from .old_nodes import after_its_stop, its_stop
+from .ordering import find_order, in_order
+from .other_releases import (
+    april_builds,
+    later_releases,
+    other_releases,
+    previous_release,
+    rollback_notes,
+    unreadable_backups,
+)
 from .plan_checks import can_overload, interrupted, obstacles, overloaded_by, too_busy
 from .planned_counts import planned_counts
-from .previous_build import previous_release, rollback_notes
 from .refusal_advice import member_refusals
 from .steps import changed_jars, steps_for
 

@@ -15,7 +15,7 @@ from ....cluster.look import Look
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Before, Start, Step, Want
 from .comparison import needs_restart
-from .previous_build import changed_builds
+from .other_releases import changed_builds
 
 # Verbs that start a node with the release of the inventory. Every other change starts it with the
 # release that the members run.

@@ -14,7 +14,7 @@ from ....basics.errors import Data
 from ....basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ....cluster.applications.placement import only_host_of
 from ....cluster.look import Look
-from ....cluster.members.membership import held_by, missing_in, unseen_by, why_no_member
+from ....cluster.model import ON_DUTY
 from ...session import Session
 
 # Seconds if the task does not say.
@@ -136,3 +136,40 @@ def node_result(look: Look | None, node: str, restart: str = "") -> Data:
         "held_by": held_by(look, node),
         "only_host_of": only_host_of(look, node) if restart else [],
     }
+
+
+def why_no_member(look: Look, node: str) -> list[str]:
+    """Say what the node lacks to be a member in sync. Empty when it is one."""
+    view = look.view(node)
+    member = look.members[node]
+    if view is None or not member.answers:
+        return [view.trouble.text if view and view.trouble else f"{node} does not answer yet."]
+    found = [f"{node}: {member.trouble}."] if member.trouble else []
+    if missing := missing_in(look, node):
+        found.append(f"{node} is not on duty in the views of {', '.join(missing)}.")
+    if unseen := unseen_by(look, node):
+        found.append(f"{node} does not see {', '.join(unseen)}.")
+    return found
+
+
+def unseen_by(look: Look, node: str) -> list[str]:
+    """List the members in sync to which ``node`` is not connected, though it is ready."""
+    view = look.view(node)
+    if not (view and view.ready):
+        return []
+    return [v.id for v in look.views_with_state if v.ready and v.id not in view.peers | {node}]
+
+
+def missing_in(look: Look, node: str) -> list[str]:
+    """List the members in sync that do not see ``node`` connected and on duty."""
+    return [
+        view.id
+        for view in look.views_with_state
+        if node not in view.peers | {view.id} or view.lifecycle.get(node) != ON_DUTY
+    ]
+
+
+def held_by(look: Look, node: str) -> list[str]:
+    """Other members in whose view the node still is."""
+    others = [view for view in look.answering if view.id != node]
+    return [view.id for view in others if node in view.peers or node in view.lifecycle]

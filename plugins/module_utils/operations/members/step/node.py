@@ -26,7 +26,7 @@ from .arrival import (
     wait_until_gone,
 )
 from .node_change import NodeChange
-from .traffic import with_traffic
+from .trial import with_traffic
 
 ARGUMENT_SPEC: Data = {
     "name": {"type": "str", "required": True},

@@ -19,9 +19,8 @@ from ....cluster.applications.placement import active_counts
 from ....cluster.members.launch_rules import FOUNDERS
 from ....cluster.members.member_step import MemberStep
 from ....cluster.members.refusals import found, refusal
-from ....cluster.members.seats import Seats
+from ....cluster.members.seats import Seats, stuck_members
 from ....cluster.members.stop_check import is_retired_by_scale
-from ....cluster.members.stuck_nodes import stuck_members
 from ...applications.slice_jars import provide
 from ...ending import finished_first
 from ...session import Session, common_result

@@ -2,20 +2,23 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Watches a member with a new configuration, before the others get it."""
+"""Probes a member during its step: whether it serves again, and how a canary compares.
+
+A canary is the member that has a new configuration before the others get it.
+"""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack
 from typing import Any
 
 from ....api.application import Requests, checked_headers
 from ....api.client import Endpoint
 from ....api.endpoints import at_port
-from ....basics.errors import AetherError, Options, with_code
-from ....basics.waiting import Lasting, Polled
+from ....basics.errors import AetherError, Data, Options, with_code
+from ....basics.waiting import SOON, Lasting, Polled
 from ....cluster.applications.answers import Answered, unproven, worse
 from ....cluster.applications.answers import measure as counted
 from ....cluster.applications.failures import lasting_failures
@@ -30,12 +33,16 @@ from ...applications.configured import member_settings
 from ...session import Session
 from ...via_leader import able, ask_members
 from .balancer import PlaceInBalancer
+from .serving import why_not_serving
 
 WINDOW = 8.0  # seconds of answers that are compared; more than one request may take
 # A trouble that lasts so long is no accident. Longer than WINDOW, so that one bad answer passes.
 PATIENCE = 10.0
 SLICES_START_WITHIN = 60.0  # seconds, after the trial has ended otherwise
 FULLER = 0.2  # part of the heap by which a member may exceed the others
+
+UNKNOWN = "its routes cannot be read"
+SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
 def application_of(params: Options) -> tuple[str, dict[str, str]]:
@@ -181,3 +188,44 @@ def fuller(node: str, loads: Collection[Load]) -> str:
     own, others = heaps.pop(node, 0.0), max(heaps.values(), default=1.0)
     text = "the heap of %s is %.0f %% full (others: at most %.0f %%)"
     return text % (node, 100 * own, 100 * others) if own > others + FULLER else ""
+
+
+def with_traffic(params: Options, session: Session, change: Callable[[], Data]) -> Data:
+    """Probe the other members during ``change``. A graceful step ends when its member serves.
+
+    Raises AetherError (``not_serving``).
+    """
+    node = params["name"]
+    member_step = MemberStep.from_data(params["step"])
+    step = member_step.planned
+    path, headers = application_of(params)
+    if session.check_mode or step.action == "form":
+        return change()
+    members = applications(session) if path and session.observe().reliable else []
+    others = [endpoint for endpoint in members if endpoint.name != node]
+    with Requests(session.client, others, path, headers) as probes:
+        result = change()
+        runs = params["state"] != "stopped" and not step.awaits_partner
+        if member_step.graceful and runs and session.last.leader:
+            # A path that fails everywhere, as with a database that is down, is not its fault.
+            works = any(not a.problem for a in probes.between(time.monotonic() - 2.0))
+            _wait_until_serving(session, node, path if works else "", headers)
+    return {**result, "probes": counted(probes.between(0.0)).as_data()} if others else result
+
+
+def _wait_until_serving(session: Session, node: str, path: str, headers: dict[str, str]) -> None:
+    own = [endpoint for endpoint in applications(session) if endpoint.name == node] if path else []
+
+    def poll() -> Polled:
+        why = why_not_serving(session, node, UNKNOWN)
+        problems = [answer.problem for answer in probes.between(0.0)] or ["nothing yet"]
+        if own and problems[-1] and not why:
+            why = "%s answers %s" % (probes.path, problems[-1])
+        return not why, "%s does not serve the application: %s." % (node, why)
+
+    with Requests(session.client, own, path, headers) as probes:
+        purpose = f"Waiting for {node} to serve the application."
+        waited = session.wait(poll, SERVES_WITHIN, longest_pause=SOON, purpose=purpose)
+    if not waited.met:
+        text = "%s No further member is changed. Check its journal, and run the playbook again."
+        raise AetherError("not_serving", text % waited.last, node=node)

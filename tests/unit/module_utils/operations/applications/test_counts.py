@@ -12,12 +12,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.text_file
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.blueprints import (  # noqa: E501
     from_toml,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_holds import (  # noqa: E501
-    with_holds,
-    without_holds,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.count_rule import (  # noqa: E501
     CountRule,
+    with_holds,
+    without_holds,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (

@@ -24,11 +24,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
     attention_lines,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.lost_members import (  # noqa: E501
-    without_effects,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.member_advice import (  # noqa: E501
     of_members,
+    without_effects,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
 from support.clusters.builders import cluster, gone, member

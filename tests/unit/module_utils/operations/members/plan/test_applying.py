@@ -17,7 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    applying,
+    ordering,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan.hosts import (  # noqa: E501
+    change_for,
 )
 
 THREE = ("n1", "n2", "n3")
@@ -53,11 +56,11 @@ DOWN = host(active=False)
     ],
 )
 def test_the_most_urgent_change_is_chosen(hosts, change):
-    assert applying.change_for(hosts, removes=False) == change
+    assert change_for(hosts, removes=False) == change
 
 
 def nodes_in_order(*steps):
-    return [step.node for step in applying.in_order(steps, LOOK, THREE)]
+    return [step.node for step in ordering.in_order(steps, LOOK, THREE)]
 
 
 def test_plain_restarts_follow_the_play():

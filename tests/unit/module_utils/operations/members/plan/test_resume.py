@@ -16,7 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.
     read_hosts,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
-    resume,
+    ordering,
 )
 from support.plays.planning import host, nodes, planned, running_site
 
@@ -38,12 +38,12 @@ def test_the_note_of_a_restart(days, uptime, in_play, counts):
     noted = utc(time.time() - days * DAY)
     hosts = [{"id": "n2", "in_play": in_play, "seen": {"restart_since": noted}}]
     look = SimpleNamespace(uptimes={"n1": 90 * DAY, "n2": uptime * DAY})
-    assert resume.restart_began("", read_hosts(hosts), look) == (noted if counts else "")
+    assert ordering.restart_began("", read_hosts(hosts), look) == (noted if counts else "")
 
 
 def test_a_damaged_note_refuses_no_change():
     hosts = [{"id": "n2", "in_play": True, "seen": {"restart_since": "2026-0"}}]
-    assert resume.restart_began("", read_hosts(hosts), SimpleNamespace(uptimes={})) == ""
+    assert ordering.restart_began("", read_hosts(hosts), SimpleNamespace(uptimes={})) == ""
 
 
 @pytest.fixture(scope="module")
