@@ -16,7 +16,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any, Callable
 
-from .admin_key import admin_key
+from .admin_key import admin_key, viewer_key
 
 HIDDEN = "********"
 SHORTEST = 8  # a shorter secret may be part of a name
@@ -71,7 +71,8 @@ class Cleaner:
         """Make one for the secrets that a member knows, from the options of a connection."""
         names = ("cluster_secret", "previous_cluster_secret")
         secrets = [options[name] for name in names if options.get(name)]
-        return cls([options.get("api_key") or "", *secrets, *map(admin_key, secrets)])
+        keys = [*map(admin_key, secrets), *map(viewer_key, secrets)]
+        return cls([options.get("api_key") or "", *secrets, *keys])
 
     def text(self, text: str) -> str:
         """Return one printable line without secrets."""

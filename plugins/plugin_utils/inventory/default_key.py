@@ -31,19 +31,22 @@ def default_key(hosts: Iterable[HostVariables]) -> str:
     return ""
 
 
-def least_key(hosts: Sequence[HostVariables], usual_key: str) -> str:
+def least_key(hosts: Sequence[HostVariables], usual_key: str, has_secret: bool) -> str:
     """Return the key with the fewest rights that all hosts accept, or else ``usual_key``.
 
     Of equal ones it takes the last, because a rotation appends the key that stays.
+    ``has_secret``: a VIEWER key follows from it, so the result is empty instead of a stronger key.
     """
+    roles = (None, "VIEWER") if has_secret else (None, "VIEWER", "OPERATOR")
+    fallback = "" if has_secret else usual_key
 
     def rights(entry: Mapping[str, Any]) -> tuple[int, bool, bool]:
         role = KEY_ROLES.index(entry.get("role") or "VIEWER")
         return role, bool(entry.get("app_roles")), entry["key"] != usual_key
 
     if any(variables.wrong("aether_api_keys") for variables in hosts):
-        return usual_key
+        return fallback
     lists = [variables.get("aether_api_keys") or () for variables in hosts]
     common = [entry for entry in lists[0] if all(entry in keys for keys in lists)]
-    weaker = [entry for entry in common if entry.get("role") in (None, "VIEWER", "OPERATOR")]
-    return str(min(reversed(weaker), key=rights)["key"]) if weaker else usual_key
+    weaker = [entry for entry in common if entry.get("role") in roles]
+    return str(min(reversed(weaker), key=rights)["key"]) if weaker else fallback

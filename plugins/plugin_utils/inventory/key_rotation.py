@@ -11,7 +11,7 @@ from base64 import b64decode
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils.api.admin_key import admin_key
+from ...module_utils.api.admin_key import admin_key, viewer_key
 from ...module_utils.cluster.members.refusals import ROTATION
 from ...module_utils.host.system.systemd import read_environment
 from ..render.node_files import NodeFiles
@@ -61,8 +61,9 @@ def lockout(inventory: Inventory, variables: Variables, is_rotation: bool = Fals
     of_playbooks = key_of_playbooks(inventory)
     if not (roles and node["cluster_secret"]):  # another check demands the secret
         return ""
-    # Without a key, all three use the one that follows from the secret.
+    # Without a key, all three use one that follows from the secret.
     roles.update(dict.fromkeys(["", admin_key(node["cluster_secret"])], "ADMIN"))
+    roles[viewer_key(node["cluster_secret"])] = "VIEWER"
     locked = []
     if roles.get(of_playbooks, "VIEWER") == "VIEWER":
         source = "AETHER_API_KEY" if os.environ.get("AETHER_API_KEY") else "aether_api_key"

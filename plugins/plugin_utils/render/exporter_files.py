@@ -15,7 +15,7 @@ from typing import Any
 from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
-from ...module_utils.api.admin_key import admin_key
+from ...module_utils.api.admin_key import viewer_key
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.host.installed.written_files import pack
@@ -104,7 +104,7 @@ def _access_of(inventory: Inventory) -> Data:
     return {
         **dict.fromkeys(ACCESS, ""),
         **of_playbooks,
-        "api_key": least_key(inventory.nodes, usual_key),
+        "api_key": least_key(inventory.nodes, usual_key, bool(of_playbooks.get("cluster_secret"))),
         "keeper_port": keeper_port,
     }
 
@@ -175,7 +175,7 @@ def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alon
         "options": {**options_of(cluster), **paths},
         "secret_suffix": suffix,
     }
-    key = access["api_key"] or (admin_key(secret) if secret else "")
+    key = access["api_key"] or (viewer_key(secret) if secret else "")
     values = {"AETHER_API_KEY" + suffix: key}
     if probe := _probe_of(inventory, host):
         # The path is a secret, too: its query may have a token.

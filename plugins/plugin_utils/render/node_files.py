@@ -16,7 +16,7 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
-from ...module_utils.api.admin_key import admin_key
+from ...module_utils.api.admin_key import admin_key, viewer_key
 from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.members.launch_rules import SIZES
@@ -25,7 +25,13 @@ from ...module_utils.cluster.members.plan import Start, Step
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import node_configuration, node_environment, setting_findings
 from ...module_utils.host.config.sections import Database
-from ...module_utils.host.installed.key_files import DERIVED_KEY, KEY_FILES, KEYS, SECRET
+from ...module_utils.host.installed.key_files import (
+    ADMIN_NAME,
+    KEY_FILES,
+    KEYS,
+    SECRET,
+    VIEWER_NAME,
+)
 from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
@@ -159,11 +165,13 @@ class NodeFiles:
 
 
 def key_files(variables: Variables, group: str) -> list[Data]:
-    """The derived key is among the keys, so a node accepts it before it is in a cluster."""
+    """The derived keys are among the keys, so a node accepts them before it is in a cluster."""
     folder = value_of("aether_config_dir", variables)
     secret = value_of("aether_cluster_secret", variables)
-    derived = {"key": admin_key(secret), "name": DERIVED_KEY, "role": "ADMIN"}
-    texts = {SECRET: secret, KEYS: key_list([derived, *value_of("aether_api_keys", variables)])}
+    admin = {"key": admin_key(secret), "name": ADMIN_NAME, "role": "ADMIN"}
+    viewer = {"key": viewer_key(secret), "name": VIEWER_NAME, "role": "VIEWER"}
+    keys = [admin, viewer, *value_of("aether_api_keys", variables)]
+    texts = {SECRET: secret, KEYS: key_list(keys)}
     readable = {"group": group, "mode": "0640"}
     return [{**secret_file(f"{folder}/{KEY_FILES[n]}", texts[n]), **readable} for n in texts]
 

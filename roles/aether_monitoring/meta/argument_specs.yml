@@ -120,8 +120,8 @@ argument_specs:
       aether_monitoring_api_key:
         type: str
         description: >-
-          The API key of the exporter, for which the role VIEWER is enough. The default is the
-          weakest key of C(aether_api_keys), or else the key that the playbooks send.
+          The API key of the exporter, for which the role VIEWER is enough. The default is a
+          VIEWER key of C(aether_api_keys), or else the one that follows from the cluster secret.
       aether_monitoring_cluster_secret:
         type: str
         description: With TLS, the secret from which the exporter derives the authority that it trusts; by default that of the nodes.

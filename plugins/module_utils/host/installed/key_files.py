@@ -16,7 +16,7 @@ from ..system.machine import read_text
 SECRET, KEYS = "AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"
 # The variable that a file stands for -> its name in aether_config_dir.
 KEY_FILES = {SECRET: "cluster-secret", KEYS: "api-keys"}
-DERIVED_KEY = "cluster-admin"  # the name of the ADMIN key that follows from the secret
+ADMIN_NAME, VIEWER_NAME = "cluster-admin", "cluster-viewer"  # of the keys from the secret
 
 
 def with_key_files(environment: Mapping[str, str]) -> dict[str, str]:

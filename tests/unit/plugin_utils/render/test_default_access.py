@@ -7,7 +7,10 @@
 import tomllib
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import (
+    admin_key,
+    viewer_key,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.applications.needs import (
     Route,
 )
@@ -56,12 +59,13 @@ def test_the_secret_alone_switches_on_tls_and_keys():
 
 def test_only_two_closed_files_have_the_secret_and_the_keys():
     files = files_of(aether_api_keys=[ADMIN, VIEWER])
-    secrets = (SECRET, admin_key(SECRET), ADMIN["key"], VIEWER["key"])
+    secrets = (SECRET, admin_key(SECRET), viewer_key(SECRET), ADMIN["key"], VIEWER["key"])
     holding = {path for path in files if any(one in text_of(files[path]) for one in secrets)}
     assert holding == {"/etc/aether/cluster-secret", "/etc/aether/api-keys"}
     assert {files[path]["mode"] for path in holding} == {"0640"}
     assert text_of(files["/etc/aether/api-keys"]).split(";") == [
         f"{admin_key(SECRET)}:cluster-admin:service:ADMIN",
+        f"{viewer_key(SECRET)}:cluster-viewer:service:VIEWER",
         "the-key-of-an-admin:ops:service:ADMIN",
         "the-key-of-a-viewer:dashboard:service:VIEWER",
     ]

@@ -9,7 +9,10 @@ from __future__ import annotations
 from base64 import b64encode
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import admin_key
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import (
+    admin_key,
+    viewer_key,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
 )
@@ -67,7 +70,22 @@ def test_the_choice_of_the_user_stays(monkeypatch):
 def test_it_never_gets_the_secret():
     assert SECRET not in secret_lines(api_keys=[ADMIN, VIEWER], cluster_secret=SECRET)
     assert SECRET not in secret_lines(api_keys=[ADMIN], cluster_secret=SECRET, tls=False)
-    assert secret_lines(cluster_secret=SECRET) == f'AETHER_API_KEY="{admin_key(SECRET)}"\n'
+
+
+@pytest.mark.parametrize("tls", [True, False])
+@pytest.mark.parametrize(
+    "given", [{}, {"api_keys": [ADMIN, OPERATOR]}, {"api_keys": [ADMIN], "api_key": ADMIN["key"]}]
+)
+def test_with_a_secret_it_gets_no_key_that_can_write(given, tls):
+    lines = secret_lines(cluster_secret=SECRET, tls=tls, **given)
+    assert read_environment(lines) == {"AETHER_API_KEY": viewer_key(SECRET)}
+    assert viewer_key(SECRET) != admin_key(SECRET)
+
+
+def test_a_listed_or_chosen_key_comes_before_that_of_the_secret():
+    assert VIEWER["key"] in secret_lines(api_keys=[ADMIN, VIEWER], cluster_secret=SECRET)
+    own = {"aether_monitoring_api_key": ADMIN["key"]}
+    assert ADMIN["key"] in secret_lines(own, api_key=ADMIN["key"], cluster_secret=SECRET)
 
 
 def refusal(lines_of_exporter, keys):

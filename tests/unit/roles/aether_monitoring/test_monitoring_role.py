@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleError
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import viewer_key
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_files import (
     exporter_files,
 )
@@ -167,7 +168,7 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
         },
     }
     assert secrets == [
-        'AETHER_API_KEY="a \\"key\\" \\\\ of ours"',
+        f'AETHER_API_KEY="{viewer_key("sesame-of-the-cluster")}"',
         r'AETHER_PROBE="{\"headers\": {\"A\": \"42\"}, \"path\": \"/cart\"}"',
     ]
     assert "- 127.0.0.1:9185\n" in run[0]["ours"]["configuration"]

@@ -1,0 +1,6 @@
+---
+breaking_changes:
+  - The exporter gets a VIEWER key that follows from the cluster secret, and no longer a key that can change
+    the cluster. Nodes accept that key from their next start, so convert or restart them before you run
+    ``monitoring``. If ``aether_check_path`` needs an application role, put a VIEWER key with that role into
+    ``aether_api_keys``.
