@@ -4,3 +4,6 @@ breaking_changes:
     the cluster. Nodes accept that key from their next start, so convert or restart them before you run
     ``monitoring``. If ``aether_check_path`` needs an application role, put a VIEWER key with that role into
     ``aether_api_keys``.
+  - The Prometheus that ``monitoring`` installs listens only on loopback, and restarts once for that. If other
+    hosts such as Grafana read it, first add ``--web.listen-address=ADDRESS:9090`` to ``ARGS`` in
+    ``/etc/default/prometheus`` or ``/etc/sysconfig/prometheus``.

@@ -111,6 +111,26 @@
       vars:
         aether__packages: ["{{ aether_monitoring_prometheus_package }}"]
 
+    # The process counts, because an earlier run may have ended before the restart.
+    - name: Read the command line of Prometheus  # noqa: command-instead-of-module
+      ansible.builtin.command: &status systemctl status --full --lines=0 {{ aether_monitoring_prometheus_service | quote }}
+      check_mode: false
+      changed_when: false
+      failed_when: false
+      register: aether__prometheus_status
+      when: aether_monitoring_prometheus_service | length > 0
+
+    # It has no authentication. An address that the user has put into the file stays.
+    - name: Let Prometheus listen on loopback only
+      ansible.builtin.replace:
+        path: "{{ item }}/{{ aether_monitoring_prometheus_service }}"
+        regexp: '(?s)\A(?!.*^[^#\n]*--web\.listen-address)(.*^ARGS=["''])'
+        replace: '\1--web.listen-address=127.0.0.1:9090 '
+      loop: [/etc/default, /etc/sysconfig]  # a distribution has one of them
+      register: aether__prometheus_arguments
+      failed_when: aether__prometheus_arguments is failed and aether__prometheus_arguments.rc | default(0) != 257
+      when: aether__lacks_address
+
 # promtool checks the files before they are written, because Prometheus silently keeps the old rules if it cannot read the new ones.
 - name: Write the alert rules and the configuration
   ansible.builtin.copy:
@@ -130,6 +150,29 @@
   ansible.builtin.systemd_service:
     name: "{{ aether_monitoring_prometheus_service }}"
     enabled: "{{ true if aether_monitoring_prometheus == 'managed' else omit }}"
-    state: reloaded
-  changed_when: aether__prometheus_files is changed
+    state: "{{ 'restarted' if aether__lacks_address else 'reloaded' }}"
+  changed_when: aether__prometheus_files is changed or aether__lacks_address
   when: aether_monitoring_prometheus_service | length > 0
+
+- name: Check that Prometheus has taken the address
+  when: aether__lacks_address and not ansible_check_mode
+  block:
+    - name: Read the new command line of Prometheus  # noqa: command-instead-of-module
+      ansible.builtin.command: *status
+      changed_when: false
+      register: aether__prometheus_restarted
+      until: "'--web.listen-address' in aether__prometheus_restarted.stdout"
+      retries: 5
+      delay: 1
+  rescue:
+    - name: Stop a Prometheus that would listen on all addresses
+      ansible.builtin.systemd_service:
+        name: "{{ aether_monitoring_prometheus_service }}"
+        state: stopped
+        enabled: false
+
+    - name: Fail without an address for Prometheus
+      ansible.builtin.fail:
+        msg: >-
+          {{ aether_monitoring_prometheus_service }} is stopped, because it does not run with --web.listen-address. Read its journal, add
+          --web.listen-address=127.0.0.1:9090 to its arguments, and run monitoring again. [prometheus_config]
