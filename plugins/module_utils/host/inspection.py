@@ -29,7 +29,7 @@ from .disk import Disk
 from .firewall.state import read_filter
 from .installed.adapter import compiled_source
 from .installed.belonging import has_fresh_ids, node_id_of, peers_of
-from .installed.key_files import ADMIN_NAME, KEY_FILES, KEYS, VIEWER_NAME
+from .installed.key_files import DERIVED_KEYS, KEY_FILES, KEYS
 from .installed.launcher_files import LauncherFiles, has_launcher
 from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
 from .installed.ownership import RELEASE, known, name_of, shared_folders
@@ -252,5 +252,5 @@ def running_credentials(service: str, config_dir: str) -> Data:
 
     keys = at_start(KEY_FILES[KEYS]) or read_environment(at_start("secrets.env")).get(KEYS, "")
     entries = [entry.split(":") for entry in keys.split(";") if entry]
-    listed = [key for key, *rest in entries if rest[:1] not in ([ADMIN_NAME], [VIEWER_NAME])]
+    listed = [key for key, *rest in entries if not rest or rest[0] not in DERIVED_KEYS.values()]
     return {"key_digests": [digest(key) for key in listed]}

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import json
 import shlex
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
 from ..cluster.members.host import Host
+from ..cluster.quorum import majority
 from ..cluster.remedies import DISCARD, RESTORE, command_for
 from .choice import Candidate, unrestored
 from .layout import folder_name
@@ -38,9 +39,19 @@ class HostStates:
         return Keepers(
             me="",
             members=tuple(host.id for host in self.hosts),
-            told={host.id: _report_of(host) for host in self.hosts if host.is_reached},
+            told={h.id: self.report_in(h.state.state_reports) for h in self.hosts if h.is_reached},
             addresses={host.id: address_of(host.endpoint) for host in self.hosts},
         )
+
+    def report_in(self, state_reports: Mapping[str, str]) -> Report:
+        text = state_reports.get(folder_name(self.hosts[0].cluster), "null")
+        return report_from(json.loads(text)) or Report()
+
+    def is_spare(self, report: Report, saving: Collection[str], size: int) -> bool:
+        """Whether most of ``size`` members are ``saving``, and have these states or later ones."""
+        theirs = [told.heads for member, told in self.keepers.told.items() if member in saving]
+        holders = [sum(any(h.includes(own) for h in one) for one in theirs) for own in report.heads]
+        return min(holders, default=0) >= majority(size)
 
     def host_of(self, member: str) -> str:
         return next(host.host for host in self.hosts if host.id == member)
@@ -87,8 +98,3 @@ def option(name: str, value: str) -> str:
     if shlex.quote(value) == value:
         return f"-e {name}={value}"
     return f"-e {shlex.quote(json.dumps({name: value}))}"
-
-
-def _report_of(host: Host) -> Report:
-    text = host.state.state_reports.get(folder_name(host.cluster), "null")
-    return report_from(json.loads(text)) or Report()

@@ -25,13 +25,7 @@ from ...module_utils.cluster.members.plan import Start, Step
 from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.config.node import node_configuration, node_environment, setting_findings
 from ...module_utils.host.config.sections import Database
-from ...module_utils.host.installed.key_files import (
-    ADMIN_NAME,
-    KEY_FILES,
-    KEYS,
-    SECRET,
-    VIEWER_NAME,
-)
+from ...module_utils.host.installed.key_files import DERIVED_KEYS, KEY_FILES, KEYS, SECRET
 from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
@@ -168,8 +162,8 @@ def key_files(variables: Variables, group: str) -> list[Data]:
     """The derived keys are among the keys, so a node accepts them before it is in a cluster."""
     folder = value_of("aether_config_dir", variables)
     secret = value_of("aether_cluster_secret", variables)
-    admin = {"key": admin_key(secret), "name": ADMIN_NAME, "role": "ADMIN"}
-    viewer = {"key": viewer_key(secret), "name": VIEWER_NAME, "role": "VIEWER"}
+    admin = {"key": admin_key(secret), "name": DERIVED_KEYS["ADMIN"], "role": "ADMIN"}
+    viewer = {"key": viewer_key(secret), "name": DERIVED_KEYS["VIEWER"], "role": "VIEWER"}
     keys = [admin, viewer, *value_of("aether_api_keys", variables)]
     texts = {SECRET: secret, KEYS: key_list(keys)}
     readable = {"group": group, "mode": "0640"}

@@ -20,9 +20,11 @@ from ..run_state import RegisteredPlan, RunState
 
 DONE = {"restart": "restarted", "join": "started", "form": "started", "stop": "stopped"}
 MAY_RETURN = (
-    "The services of %s could not be disabled. If that host ever boots again, disable its node and"
-    " keeper first, or it may connect to the members."
+    "The dead host of %s keeps its secrets and saved states, so change the secret and the passwords"
+    " unless its disk is destroyed. If it ever boots again, disable its node and keeper first, or"
+    " it may connect to the members."
 )
+STATES_STAY = "The saved states on %s stay, because most members lack one. They may have passwords."
 
 
 def steps_done(run: RunState) -> Sequence[Step]:
@@ -151,7 +153,8 @@ def closing_notes(run: RunState, variables: Variables) -> list[str]:
     probes = [counts for host in run.plan.everyone for counts in run.of(host).application_probes]
     has_counts = bool(run.plan.counts.slice_instances)
     idle = unused_capacity(status["slices"], has_counts) if run.plan.change == "add" else []
-    dead = [MAY_RETURN % node for node in _left_while_down(run, variables)]
+    confirmed = as_list(variables.get("aether_confirm_dead") or [])  # a successor may have the id
+    dead = [MAY_RETURN % node for node in sorted({*_left_while_down(run, variables), *confirmed})]
     path = variables.get("aether_check_path") or ""
     return [*failed_probes(probes, path), *idle, *dead, *inventory]
 

@@ -148,6 +148,19 @@ def lost_states(states: HostStates, run: RunState, variables: Variables) -> Lost
     return LostStates(states.lines_about_loss(lost), is_to_restore and has_failed)
 
 
+def left_states(states: HostStates, run: RunState, variables: Variables) -> dict[str, bool]:
+    """Map each host that has left with saved states to whether these can be deleted."""
+    if not run.is_planned or run.has_ended or run.steps_left or variables.get("ansible_check_mode"):
+        return {}
+    removed = set(as_list(variables.get("aether_remove") or [])) - set(run.plan.members)
+    left = {states.host_of(m): one for m, one in states.keepers.told.items() if m in removed}
+    if run.plan.change == "replace" and (old_host := variables.get("aether_old_host")):
+        seen = HostResults(variables).old_host_inspection
+        left[old_host] = states.report_in(seen.get("state_reports", {}))
+    saving, size = run.own.status.get("keepers", ()), len(run.plan.members)
+    return {host: states.is_spare(one, saving, size) for host, one in left.items() if one.versions}
+
+
 def _restores_unasked(variables: Variables) -> bool:
     has_keepers = value_of("aether_keeper", variables)
     return bool(has_keepers and value_of("aether_restore", variables) == "auto")

@@ -58,6 +58,13 @@
       Run status, which prints the command that helps. [not_settled]
   run_once: true
 
+- name: Delete the saved states of the hosts that have left
+  ansible.builtin.include_tasks: delete_states.yml
+  loop: "{{ aether__run_end.left_states | list or [''] }}"  # an empty loop is slow to skip
+  loop_control: {loop_var: aether__left_host}
+  run_once: true
+  when: aether__run_end.left_states.get(aether__left_host, false)
+
 - name: Note that later playbooks may remove what ran before this change
   ansible.builtin.set_fact:
     aether__verified_plan: "{{ aether__plan.plan.at }}"

@@ -33,6 +33,11 @@ roles/aether_verify/tasks/main.yml:
   Check that every slice is active:
     accepts: {aether__run_end.has_enough_instances: true}
     refuses: {aether__run_end.has_enough_instances: false}
+  Delete the saved states of the hosts that have left:
+    runs: {aether__left_host: n4, aether__run_end.left_states: {n4: true}}
+    skips:
+      - aether__run_end.left_states: {n4: false}
+      - aether__left_host: ''
   Note that later playbooks may remove what ran before this change:
     runs: {aether__run_end.is_planned: true}
     skips: {aether__run_end.is_planned: false}

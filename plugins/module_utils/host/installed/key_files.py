@@ -16,7 +16,8 @@ from ..system.machine import read_text
 SECRET, KEYS = "AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"
 # The variable that a file stands for -> its name in aether_config_dir.
 KEY_FILES = {SECRET: "cluster-secret", KEYS: "api-keys"}
-ADMIN_NAME, VIEWER_NAME = "cluster-admin", "cluster-viewer"  # of the keys from the secret
+# The names of the keys that follow from the secret, by role.
+DERIVED_KEYS = {"ADMIN": "cluster-admin", "VIEWER": "cluster-viewer"}
 
 
 def with_key_files(environment: Mapping[str, str]) -> dict[str, str]:

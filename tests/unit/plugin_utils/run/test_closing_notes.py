@@ -55,3 +55,9 @@ def test_hosts_that_the_inventory_lacks_need_not_be_taken_out():
     assert not [
         line for line in closing_notes(run_with({"n1": "restart"}), variables) if "Now" in line
     ]
+
+
+@pytest.mark.parametrize("node", ["n9", "n2"], ids=["new id", "same id"])
+def test_a_dead_host_calls_for_a_new_secret(node):
+    (note,) = closing_notes(run_with({"n1": "restart"}), {"aether_confirm_dead": node})
+    assert node in note and "change the secret" in note
