@@ -105,10 +105,16 @@ def finish(row: Row, change: Change) -> None:
         row.wait_until_whole()
     if running := [host for host in sorted(left) if nodes.id_on(bed, host)]:
         raise RowFailed(f"A node still runs on {', '.join(running)}")
+    if keeping := [host for host in sorted(left) if _has_saved_states(row, host)]:
+        raise RowFailed(f"Saved states are still on {', '.join(keeping)}")
     is_kept = all(has_keeper(bed.pool.ip(host)) for host in change.after.values())
     if change.playbook == plays.ROLES_PLAYBOOK and not is_kept:
         with row.timed("keeper_seconds"):
             row.play("keeper")  # the manual's HAProxy asks the keepers
+
+
+def _has_saved_states(row: Row, host: str) -> bool:
+    return "aether-" in row.bed.pool.exec(host, "ls", "/var/lib/aether-state/", check=False).stdout
 
 
 def run_change(row: Row, name: str) -> None:

@@ -16,6 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from .plan import Step
+from .seats import seats_for
 from .situation import Situation
 
 STOPS_AND_SHRINKS = (
@@ -56,14 +57,14 @@ class LiveChange:
     def steps(self) -> list[Step]:
         joins = self._joins()
         members = [*self.seated, *self.joiners]
-        size = joins[-1].seats if joins else len(self.seats.voters)
+        size = joins[-1].seats if joins else self.seats.count
         if self.want.remove:
             return [*joins, *self._stops(members, size)]
         resizes = [] if joins or self.seats.wanted in (0, size) else [self._resize(members, size)]
         return [*joins, *resizes, *self._restarts(members, size)]
 
     def _joins(self) -> list[Step]:
-        size = len(self.seats.voters)
+        size = self.seats.count
         members = len(self.seated) + len(self.joiners)
         if not size < self.seats.wanted <= members:
             return growth_steps(self.joiners, self.seated, size)
@@ -98,14 +99,14 @@ class LiveChange:
         for name in want.remove:
             if name not in (*members, *self.observed.disabled, *want.gone):
                 yield Step(name, "stop", (), f"{name} has left: its service is disabled.")
-        if _seats_for(members) != (size if self.joiners else self.seats.wanted or size):
-            yield self._resize(members, _seats_for(members))
+        if seats_for(members) != (size if self.joiners else self.seats.wanted or size):
+            yield self._resize(members, seats_for(members))
         # A scale retires the ids that sort last, and so may save the last stop of a pair.
         leaving = [name for name in want.remove if name in members]
         leaving.sort(key=lambda name: (name != self.seats.look.leader, self.seats.seated[name]))
         for name in leaving:
             members = [member for member in members if member != name]
-            seats = _seats_for(members)
+            seats = seats_for(members)
             reason = f"{name} stops."
             if seats == len(members):
                 reason = STOPS_AND_SHRINKS.format(name=name, seats=seats)
@@ -115,8 +116,3 @@ class LiveChange:
         name = next(name for name in members if name not in self.want.remove)
         reason = f"The cluster changes to {size} seats. {name} asks for that, and keeps running."
         return Step(name, "join", tuple(members), reason, seats=size, only_resizes=True)
-
-
-def _seats_for(members: Sequence[str]) -> int:
-    """Return the smallest odd number of seats for them."""
-    return len(members) // 2 * 2 + 1

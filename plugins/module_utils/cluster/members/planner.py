@@ -266,10 +266,10 @@ class Planner:
     def refuse_other_size(self, seatless: Sequence[str]) -> None:
         """Only add_node begins a growth. Once the members admit a host, each playbook goes on."""
         want, seats, size = self.want, self.seats, len(self.staying)
-        if size == len(seats.voters):
+        if size == seats.count:
             return
         names = {seats.name(voter) for voter in seats.voters}
-        if size > len(seats.voters):
+        if size > seats.count:
             new = [name for name in seatless if name not in names]
             if want.change not in ("add", "start", "restart") or self.cluster.left_out:
                 refuse(grow=new)
@@ -277,7 +277,8 @@ class Planner:
                 refuse(grow=new)
         elif want.change != "remove":
             lacking = ", ".join(sorted({*map(name_in, seats.voters)}.difference(self.staying)))
-            refuse([Finding("cannot_replace", NO_HOST % (size, len(seats.voters), lacking))])
+            sentence = NO_HOST % (size, seats.count, lacking or "the member that has ended")
+            refuse([Finding("cannot_replace", sentence)])
         if size not in SIZES:
             refuse([self.wrong_count()])
         if size < seats.leaders.floor and not self.observed.without_adapter:

@@ -116,7 +116,7 @@ REFUSALS = {
     "vacant_seat": "%s is no healthy member. Run site, and then the same playbook again.",
     "open_seats": (
         "The cluster is to have %d members and has %d, so a member that stops could not return."
-        " Run site, which finishes that growth."
+        " Run site, or replace_node if a host is dead."
     ),
     "outdated_plan": "The plan is out of date: %s. Run the playbook again.",
 }

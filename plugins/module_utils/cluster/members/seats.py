@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sized
 
 from ..look import Look
 from ..model import DRAINING, Processes
@@ -20,7 +20,8 @@ class Seats:
     """``ids``: member -> the id that it answers with. ``seated``: those of them that are healthy
     voters. ``vacant``: the other voters. ``dead``: those of them that the leader does not hear.
     ``heard``: the members that it hears, also those that are silent for the controller.
-    ``wanted``: the number of seats that the cluster is to have, 0 if unknown.
+    ``wanted``: the number of seats that the cluster is to have, 0 if unknown. ``count``: the
+    number that it has. The release after rc4 drops a dead voter, whose seat still counts here.
     """
 
     def __init__(self, look: Look):
@@ -39,6 +40,12 @@ class Seats:
         self.dead = sorted(set(self.voters) - set(self.leaders.live))
         self.heard = set(map(self.name, self.leaders.live))
         self.wanted = self.leaders.wanted
+        self.count = seats_for(self.voters)
+
+    @property
+    def dropped(self) -> set[str]:
+        """The members that may have had the seat that no voter has."""
+        return set(map(self.name, self.leaders.dead)) if self.count > len(self.voters) else set()
 
     def name(self, node_id: str) -> str:
         return name_of(node_id, self.look.ids)
@@ -46,6 +53,11 @@ class Seats:
     def ids_in_views(self) -> Iterator[str]:
         for known in filter(None, (view.processes for view in self.look.answering)):
             yield from (*known.known, *known.voters)
+
+
+def seats_for(members: Sized) -> int:
+    """Return the smallest odd number of seats for them."""
+    return len(members) // 2 * 2 + 1
 
 
 def stuck_members(look: Look) -> list[str]:

@@ -15,15 +15,18 @@ from .seats import Seats
 
 
 def stop_refusals(
-    seats: Seats, copies: Copies, name: str, demanded: Collection[str] = ()
+    seats: Seats, copies: Copies, name: str, demanded: Collection[str] = (), shrinks: bool = False
 ) -> list[Finding]:
-    """Find why the member must not stop. ``demanded``: others that must have their seats."""
+    """Find why the member must not stop.
+
+    ``demanded``: others that must have their seats. ``shrinks``: the stop closes the open seats.
+    """
     look = seats.look
     if not (look.holds("majority") and seats.voters):
         return found(no_majority=look.why_not("majority") or "no leader answers")
     if not look.survives({name}):
         return found(no_margin=True)
-    if seats.wanted > len(seats.voters):
+    if seats.wanted > len(seats.voters) and not shrinks:
         return [refusal("open_seats", seats.wanted, len(seats.voters))]
     seatless = sorted(set(demanded) - set(seats.seated) - {name})
     if seatless:

@@ -74,7 +74,8 @@ def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
     if is_halted(look):
         return [flagged("halted", HALTED)]
     voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
-    new = [node for node in look.ids if voters and node not in voters]
+    members = voters | Seats(look).dropped
+    new = [node for node in look.ids if voters and node not in members]
     gone = [node for node in down if node not in new]
     absent = [
         *of_nodes("down", [node for node in gone if node in hosts_up], REBOOTED),
@@ -98,7 +99,7 @@ def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
 def of_changes(look: Look) -> list[Finding]:
     """Find a change of members that the cluster has begun, and not ended."""
     seats = Seats(look)
-    if seats.wanted > len(seats.voters):
+    if seats.wanted > seats.count:
         return [flagged("open_seats", OPEN_SEATS % (seats.wanted, len(seats.voters)))]
     return []
 

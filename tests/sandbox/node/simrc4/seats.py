@@ -47,6 +47,10 @@ def assign(node: Node) -> None:
         node.is_due(node.now + RECHECK)
     if not node.is_due(state.settled_at) or node.switches.never_swaps:
         return
+    dead = [voter for voter in state.voters if node.membership.state_of(voter) == "Dead"]
+    if node.switches.drops_dead_voters and dead and len(state.voters) > 3:
+        node.write(voters=sorted(set(state.voters) - {dead[0]}), epoch=state.epoch + 1)
+        return
     ready = set(ready_and_admitted(node))
     ranked = sorted(ready.union(state.voters), key=lambda peer: (_rank(node, peer, ready), peer))
     chosen = sorted(ranked[: state.wanted])

@@ -37,6 +37,7 @@ class Switches:
     blank_role_is_core: bool = False
     keeps_surplus: bool = False  # a node without a seat is not drained
     replacements_get_slices: bool = True  # False: only founders get instances
+    drops_dead_voters: bool = False  # as the next release does, while more than three stay
     reads_management_mode: bool = False  # [management] security_mode
 
     # Each changes one behaviour of the product, for a rehearsal to notice.

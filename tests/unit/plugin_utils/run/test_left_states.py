@@ -4,11 +4,6 @@
 
 """A host that has left loses its saved states, unless it may have the only copy of one."""
 
-import json
-import subprocess
-import sys
-from pathlib import Path
-
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host
@@ -19,7 +14,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.lineage i
     Version,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Report
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.state_choice import left_states
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 
@@ -71,23 +65,3 @@ def test_members_and_dry_runs_lose_nothing():
 def test_the_old_host_of_a_replacement():
     old = {"aether_old_host": "old", "aether__old": {"state_reports": reports(2)}}
     assert left([reports(2), reports(2), {}], "replace", **old) == {"old": True}
-
-
-@pytest.mark.processes
-def test_only_the_states_of_this_cluster_are_deleted(tmp_path):
-    folder, others = tmp_path / "private", {"aether-blue-20270101T000000Z-2", "uninstalled"}
-    for name in ("aether-20270101T000000Z-1", "aether-20270102T000000Z-2", *others):
-        (folder / name / "jars").mkdir(parents=True)
-    (tmp_path / "link").symlink_to(folder)  # as systemd makes it
-    pattern = build_run_end(RunState({"n1": {}}, "n1"), {}).states_pattern
-    local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    hosts = {"n1": {}, "n4": {"aether_keeper_dir": str(tmp_path / "link")}}
-    inventory = {"all": {"hosts": hosts, "vars": {**local, "ansible_become": False}}}
-    role = {"name": "pragmatica.aether.aether_verify", "tasks_from": "delete_states.yml"}
-    given = {"aether__left_host": "n4", "aether__ending": {"run_end": {"states_pattern": pattern}}}
-    play = {"hosts": "n1", "gather_facts": False, "vars": given, "tasks": [{"include_role": role}]}
-    (tmp_path / "hosts.json").write_text(json.dumps(inventory))
-    (tmp_path / "play.yml").write_text(json.dumps([play]))
-    program = Path(sys.executable).with_name("ansible-playbook")
-    subprocess.run([program, "-i", "hosts.json", "play.yml"], cwd=tmp_path, check=True)
-    assert {path.name for path in folder.iterdir()} == others

@@ -154,7 +154,7 @@ def can_overload(session: Session, look: Look, plan: Plan) -> bool:
     if plan.change != "add":
         return True
     seats = Seats(look)
-    opens_seats = any(step.seats > max(len(seats.voters), seats.wanted) for step in plan.steps)
+    opens_seats = any(step.seats > max(seats.count, seats.wanted) for step in plan.steps)
     return opens_seats and bool(seats.voters) and not plan.anew and read_names(session, look) != []
 
 

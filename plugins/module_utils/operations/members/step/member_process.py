@@ -34,17 +34,24 @@ DRAIN_TIMEOUT = 40.0  # the node finishes its requests for up to 30 s
 
 
 class MemberProcess:
-    """``session.on_host`` must lead to the member's host. ``demanded``: see ``stop_refusals``."""
+    """``session.on_host`` must lead to the member's host. ``demanded``: see ``stop_refusals``.
 
-    def __init__(self, session: Session, name: str, demanded: Collection[str] = ()):
+    ``size``: the seats after a stop for good, else 0.
+    """
+
+    def __init__(self, session: Session, name: str, demanded: Collection[str] = (), size: int = 0):
         self.session = session
         self.name = name
         self.demanded = demanded
+        self.size = size
 
     @property
     def answers(self) -> bool:
         """Whether it has answered at the last look."""
         return self.name in Seats(self.session.last).ids
+
+    def shrinks(self, seats: Seats) -> bool:
+        return 0 < self.size < len(seats.voters)
 
     def refusals(self) -> list[Finding]:
         """Look, and find why it must not stop now. A process without a seat holds nothing."""
@@ -53,7 +60,8 @@ class MemberProcess:
         votes = any(self.name in view.core_nodes for view in look.answering)
         if not (votes and (self.answers or self.name in seats.heard)):
             return []
-        refusals = stop_refusals(seats, watch_of(self.session).poll(look), self.name, self.demanded)
+        copies = watch_of(self.session).poll(look)
+        refusals = stop_refusals(seats, copies, self.name, self.demanded, self.shrinks(seats))
         return refusals or migrating(self.session)
 
     def wait_until_it_may_stop(self) -> None:

@@ -46,7 +46,8 @@ class NodeChange:
         self.member_step = MemberStep.from_data({**params["step"], "node": self.name})
         self.step = self.member_step.planned
         demanded = self.step.peers if self.step.count else session.demanded
-        self.process = MemberProcess(session, self.name, demanded)
+        size = self.step.seats if self.step.action == "stop" else 0
+        self.process = MemberProcess(session, self.name, demanded, size)
         self.timeout = max(params["timeout"] or 0.0, settling.SEAT_TIMEOUT)
         self.waited = Waited()
         self.done: Data = {"changed": False, "changed_files": []}
@@ -115,8 +116,7 @@ class NodeChange:
             raise self.process.refused(found(no_cluster=True))
         was_seated = self.name in seats.seated
         slices = list(active_counts(seats.look))
-        shrinks = step.action == "stop" and 0 < step.seats < len(seats.voters)
-        if shrinks:
+        if self.process.shrinks(seats):
             self.stop_and_shrink()
         else:
             self.done = self.process.end_and(self.service("stopped"))
@@ -196,7 +196,7 @@ class NodeChange:
         session, step = self.session, self.step
         seats = self.observe()
         # A growth takes no instance away, and need not wait for those that the autoscaler adds.
-        grows = len(seats.voters) < step.seats
+        grows = seats.count < step.seats
         slices = () if grows else step.before.ran or list(active_counts(seats.look))
         if self.state == "started" and self.name in seats.seated and not step.seats:
             return f"{self.name} runs as {seats.seated[self.name]}."
