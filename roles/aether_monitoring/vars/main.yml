@@ -17,7 +17,8 @@ aether__exporter_files: "{{ aether__given | pragmatica.aether._exporter_files(ho
 # In check mode, changes on a new host cannot be predicted.
 aether__is_unknown: "{{ ansible_check_mode and aether__prometheus_config.content is not defined }}"
 # Without that option, Prometheus listens on all addresses. Only a managed one is asked.
-aether__lacks_address: "{{ aether__prometheus_status.stdout is defined and '--web.listen-address' not in aether__prometheus_status.stdout }}"
+aether__is_asked: "{{ aether__prometheus_status.stdout is defined }}"
+aether__lacks_address: "{{ aether__is_asked and '--web.listen-address' not in aether__prometheus_status.stdout }}"
 # For the defaults that come from the cluster.
 aether__first_node: "{{ groups[aether__nodes] | default([inventory_hostname], true) | first }}"
 aether__read: pragmatica.aether._variable

@@ -5,9 +5,12 @@
 # They may have passwords. Most members have each of them, or a later one.
 - name: Find the saved states on {{ aether__left_host }}
   ansible.builtin.find:
-    paths: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_dir', host=aether__left_host, default='/var/lib/aether-state') }}"
+    paths: "{{ lookup(aether__read, 'aether_keeper_dir', host=aether__left_host, default=aether__usual_dir) }}"
     patterns: ["{{ aether__run_end.states_pattern }}"]
     file_type: directory
+  vars:
+    aether__read: pragmatica.aether._variable
+    aether__usual_dir: /var/lib/aether-state
   become: true
   delegate_to: "{{ aether__left_host }}"
   run_once: true

@@ -4,6 +4,8 @@
 
 """A host that has left loses its saved states, unless it may have the only copy of one."""
 
+import json
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_state import HostState
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.host import Host

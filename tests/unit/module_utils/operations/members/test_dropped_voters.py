@@ -43,8 +43,9 @@ def test_site_brings_the_member_back_and_opens_no_seats(without_n4):
 
 
 def test_status_calls_the_member_down(without_n4):
-    codes = {entry["code"] for entry in without_n4.task(info)["attention"]}
-    assert "down" in codes and not codes & {"not_added", "open_seats"}
+    attention = str(without_n4.task(info)["attention"])
+    assert "n4 does not answer. Start its host." in attention
+    assert "growth" not in attention and "has no seat" not in attention
 
 
 def test_no_member_stops_that_has_to_return(without_n4):
