@@ -10,6 +10,7 @@ Before an upgrade, it also asks the new JAR about the applications.
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -29,7 +30,7 @@ from ..plugin_utils.render.acceptance_check import (
     documents_in,
     objections_in,
 )
-from ..plugin_utils.render.node_files import NodeFiles
+from ..plugin_utils.render.node_files import NO_STEP, NodeFiles
 from ..plugin_utils.render.scratch_node import ScratchNode
 from ..plugin_utils.report.failure_reasons import reason
 from ..plugin_utils.run_state import HostResults
@@ -48,13 +49,10 @@ UNTRIED = (
 )
 NOT_ACCEPTED = (
     "Refused, this run has stopped no node. The new JAR does not accept these applications:\n%s\n"
-    "Deploy versions that both Aether versions accept. Or run undeploy for them, upgrade, and"
-    " deploy versions that are built for the new one."
+    "Deploy versions that both Aether versions accept. Or run undeploy for them, then this"
+    " playbook, and deploy versions that are built for the new one."
 )
-NOT_ASKED = (
-    "The new JAR could not be asked whether it accepts the applications. If it does not, the"
-    " previous version comes back. %s"
-)
+NOT_ASKED = "The new JAR could not be asked whether it accepts the applications. %s"
 
 
 class ActionModule(ActionBase):
@@ -62,9 +60,12 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        step = plain(self._task.args["step"])
+        step = plain(self._task.args.get("step"))
         state_path = plain(self._task.args.get("state_path"))
         variables = Inventory(task_vars, self._templar.template).here
+        if not step:
+            installed = replace(NO_STEP, group=HostResults(variables).state.default_group)
+            return self._check_applications(NodeFiles(variables, installed), state_path, task_vars)
         node = refusing(ScratchNode)(variables, MemberStep.from_data(step))
         result = self._start(refusing(node.options)(), task_vars)
         if "outcome" not in result:

@@ -22,7 +22,8 @@ options:
     type: dict
   state_path:
     description: A saved state on the controller. If O(step) starts the first node with another
-      JAR, the task also fails unless that JAR accepts the state's blueprints and streams.
+      JAR, the task also fails unless that JAR accepts the state's applications.
+      Without O(step), only the installed JAR is asked about them.
     type: str
     default: ""
   node:

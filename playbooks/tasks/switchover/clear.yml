@@ -6,3 +6,8 @@
   pragmatica.aether._aether_side:
     check: empty
   when: aether__is_first_host
+
+- name: Check that the target's JAR accepts the applications
+  pragmatica.aether._aether_scratch:
+    state_path: "{{ aether__switchover.state_path }}"
+  when: aether__is_first_host and aether_scratch_node | default(true) | bool

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Asks a new JAR whether it accepts the blueprints and the streams of a saved state.
+"""Asks a new JAR whether it accepts the blueprints, slices and streams of a saved state.
 
 A node answers that only in a cluster. So CheckApplications.java calls the JAR's own parsers,
 confined like a scratch node.
@@ -10,6 +10,7 @@ confined like a scratch node.
 
 from __future__ import annotations
 
+from base64 import encodebytes
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any, NamedTuple
@@ -48,13 +49,17 @@ def checks_applications(step: MemberStep) -> bool:
 
 
 def documents_in(saved: Saved) -> Iterator[Document]:
-    """Yield each blueprint as a restore sends it, and the resources of slices with streams."""
+    """Yield each blueprint as a restore sends it, its slices, and those of their resources
+    that have streams.
+    """
     jars, asleep = saved.jars, dormant(saved.state)
     for kept in saved.state.blueprints:
         if kept.id in asleep:
             continue
         yield Document(kept.id, kept.id, "blueprint.toml", without_version(saved.text(kept.id)))
         for artifact in sorted(kept.artifacts & jars.keys()):
+            encoded = encodebytes(jars[artifact].read_bytes()).decode("ascii")
+            yield Document(artifact, kept.id, "slice.base64", encoded)
             resources = ""
             with suppress(UnfitJar), opened(jars[artifact]) as archive:
                 resources = archive.text(RESOURCES)
@@ -63,8 +68,10 @@ def documents_in(saved: Saved) -> Iterator[Document]:
 
 
 def check_options(node: NodeFiles, documents: list[Document]) -> Data:
-    """Return the options of _aether_scratch. ``node``: the one that gets the new JAR."""
-    jar = f"{node['install_dir']}/releases/{node.step.planned.start.release}/aether-node.jar"
+    """Return the options of _aether_scratch. ``node``: it gets the new JAR, or has it."""
+    release = node.step.planned.start.release
+    folder = f"releases/{release}" if release else "current"
+    jar = f"{node['install_dir']}/{folder}/aether-node.jar"
     program = f"/check/{PROGRAM.name}"
     command = [java_of(node.variables), "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", jar, program]
     files: list[Data] = [{"path": program, "content": PROGRAM.read_text(encoding="utf-8")}]

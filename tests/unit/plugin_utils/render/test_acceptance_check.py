@@ -57,18 +57,25 @@ def test_only_the_first_founder_with_another_jar_checks(change, checks):
     assert acceptance_check.checks_applications(step) == checks
 
 
-def test_the_new_jar_gets_the_blueprint_as_it_is_sent_and_the_streams(documents):
+def test_the_new_jar_gets_the_blueprint_as_it_is_sent_with_slices_and_streams(documents):
     node = NodeFiles({"aether_java": "/usr/bin/java"}, MemberStep.from_data(STEP))
     check = acceptance_check.check_options(node, documents)["node"]
-    program, blueprint, resources = check["files"]
-    assert check["command"][-8:] == [
+    program, blueprint, jar, resources = check["files"]
+    assert check["command"][-11:] == [
         *("/opt/aether/releases/new/aether-node.jar", program["path"]),
         *(SHOP, SHOP, blueprint["path"]),
+        *(CART, SHOP, jar["path"]),
         *(CART, SHOP, resources["path"]),
     ]
     assert b64decode(blueprint["secret_content"]).decode() == HEAD + SLICES
     assert b64decode(resources["secret_content"]).decode() == STREAM
+    assert STREAM.encode() in b64decode(b64decode(jar["secret_content"]))
     assert f'"{acceptance_check.MARK}"' in program["content"]
+
+
+def test_the_target_of_a_switchover_asks_its_installed_jar(documents):
+    check = acceptance_check.check_options(NodeFiles({"aether_java": "/usr/bin/java"}), documents)
+    assert "/opt/aether/current/aether-node.jar" in check["node"]["command"]
 
 
 def test_only_marked_lines_are_objections():
