@@ -39,6 +39,7 @@ every play:
     description: Seconds to wait for a member's answer. After that, the member counts as hanging.
   aether_previous_cluster_secret:
     type: str
+    version_added: 0.16.0
     description: >-
       The secret that the nodes still run with, after you have changed O(aether_cluster_secret).
       Remove it when the full restart has given them the new one.
@@ -227,6 +228,7 @@ authority:
   aether_access_dir:
     type: path
     default: ~/aether-access
+    version_added: 0.16.0
     description: >-
       The folder on the controller that gets, for each cluster, the certificate of its CA and the
       ADMIN key for Aether's CLI.

@@ -67,10 +67,12 @@ argument_specs:
         description: The folder for the node's configuration.
       # End of the generated part.
   trust:
+    version_added: 0.16.0
     short_description: Give a client of the cluster, such as a load balancer, the certificate of its CA
     description: Run it on the client's host. The certificate follows from the secret of the cluster, and is no secret itself.
     options:
       aether_tls_trust_path:
         type: path
         default: /etc/aether-ca.pem
+        version_added: 0.16.0
         description: The file into which the entry point C(trust) writes the certificate of the cluster's CA.
