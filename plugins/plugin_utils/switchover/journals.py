@@ -22,11 +22,13 @@ PATIENCE = 20.0  # seconds for all hosts together
 MOST = 3  # exceptions that are shown, of each host and in all
 EXCEPTION = re.compile(r"\b(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)(?:: .*|$)")
 FRAME = re.compile(r"\s*at (\S+\([^)]*\))")
-# A healthy node logs these when a peer is not up yet, or when a client hangs up.
+# A healthy node logs these when a peer is not up yet, when a client hangs up, or when one
+# asks its HTTPS port without TLS, as the collection's test for a live node does.
 HARMLESS = (
     "SocketException: Connection reset",
     "ClosedChannelException",
     "ConnectTimeoutException",
+    "NotSslRecordException",
 )
 LONGEST = 300  # characters of an exception's text
 

@@ -17,6 +17,7 @@ Caused by: java.lang.IllegalStateException: no database
 07:44:51.920 [loop-5] ERROR o.e.Handler.exceptionCaught() - a client has gone
 java.net.SocketException: Connection reset
         at sun.nio.ch.SocketChannelImpl.read(SocketChannelImpl.java:489) ~[?:?]
+io.netty.handler.ssl.NotSslRecordException: not an SSL/TLS record: 474554
 Exception in thread "main" java.lang.OutOfMemoryError: Java heap space
 """
 
