@@ -15,8 +15,8 @@ release_summary: |
   ``v1.0.0-rc1-candidate``. Stay on 0.15.0, or move to 1.0.0-rc4 as the porting guide says.
 
   With this release, a cluster of 1.0.0-rc4 on your own hosts grows, shrinks and restarts while it
-  serves. On Aether's next release (commit 0b36acc417), ``upgrade``, ``add_node``, ``rolling_restart``,
-  a crash, ``replace_node`` and ``remove_node`` have run on real nodes.
+  serves. On Aether's next release (commit 0b36acc417), ``upgrade``, ``switchover``, ``add_node``,
+  ``rolling_restart``, a crash, ``replace_node`` and ``remove_node`` have run on real nodes.
 
 major_changes:
   - The playbooks ``add_node``, ``remove_node``, ``replace_node``, ``rolling_restart`` and
@@ -172,8 +172,9 @@ minor_changes:
     The modules have the option ``previous_cluster_secret`` for that.
   - The collection follows Aether's next release in its events, its seats, its answer to a wrong API
     key, its validation of blueprints, and its exit codes 70 and 75.
-  - Before any node stops, ``upgrade`` asks the new JAR whether it accepts the blueprints and the
-    streams that the slices declare. ``aether_scratch_node=false`` skips this, too.
+  - Before any node stops, ``upgrade`` and ``switchover`` ask the new JAR whether it accepts the
+    blueprints and the streams that the slices declare, and whether it still has the methods that they
+    call. ``aether_scratch_node=false`` skips this, too.
   - An ``upgrade`` from Aether 1.0.0-rc4 to a later version is refused while ``[backup]`` is enabled,
     because the next release cannot read that backup. Remove the section for the upgrade, and give it
     a new ``path`` and ``remote`` afterwards.
@@ -244,6 +245,8 @@ bugfixes:
   - A node with TLS that hangs is reported as hanging, and no longer as refusing the connection.
   - The failed migration of an application that is not deployed no longer keeps members from
     restarting. ``migrations`` and ``deploy`` show why a migration has failed.
+  - The removal of a packet filter waits for a repair that its timer has just ordered. That repair
+    could leave a file in ``/run``, or load the table again.
   - A scheduled task that you have paused is paused again in a new version of its slice, and after a
     rollback.
   - A ``minAvailable`` of your blueprint is no longer taken for a default, and lowered, because it stands
