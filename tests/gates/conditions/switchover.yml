@@ -36,6 +36,11 @@ playbooks/tasks/switchover/clear.yml:
   Remove what the target has restored from its own backup:
     runs: {aether__is_first_host: true}
     skips: {aether__is_first_host: false}
+  Check that the target's JAR accepts the applications:
+    runs: {aether__is_first_host: true}
+    skips:
+      - aether__is_first_host: false
+      - aether_scratch_node: false
 
 playbooks/tasks/switchover/close.yml:
   Run the tasks of aether_before_member:
