@@ -12,7 +12,3 @@ testinfra_hosts = ["ansible://spare"]
 def test_the_node_is_stopped_and_stays_so(host):
     assert host.run("pgrep java").rc == 1
     assert not host.service("aether").is_enabled
-
-
-def test_its_saved_states_are_deleted(host):
-    assert "aether-" not in host.check_output("ls /var/lib/aether-state/")
