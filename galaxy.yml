@@ -4,7 +4,7 @@
 ---
 namespace: pragmatica
 name: aether
-version: 0.15.0
+version: 0.16.0
 readme: README.md
 authors:
   - Contributors to the pragmatica.aether project
