@@ -103,7 +103,7 @@ def installed_node(service: str) -> Data:
     return {
         "node_id": node_id_of(unit),
         "peers": peers_of(unit),
-        "fresh_ids": has_fresh_ids(unit),
+        "lacks_adapter": has_fresh_ids(unit),
         "active": bool(invocation_of(service)),
         "boot_id": boot_id(),
         "jar_releases": releases_of_unit(unit),

@@ -50,7 +50,7 @@ from ..module_utils.basics.options import options
 from ..module_utils.basics.waiting import wait_for
 from ..module_utils.host.firewall.state import read_filter
 from ..module_utils.host.installed import service
-from ..module_utils.host.installed.belonging import node_id_of, peers_of
+from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, peers_of
 from ..module_utils.host.installed.launcher_files import has_launcher
 from ..module_utils.host.installed.obstacles import NEEDS, OF_NODE, obstacles_of
 from ..module_utils.host.jars.node_jar import installed
@@ -146,7 +146,7 @@ def main() -> None:
         boot_id=machine.boot_id(),
         node_id=node_id_of(command),
         peers=peers_of(command),
-        has_launcher=has_launcher(command),
+        lacks_adapter=has_fresh_ids(machine.read_text(unit["FragmentPath"])),
         ports=ports + of_keeper,
         firewall=read_filter(module, given["service"]),
         unprivileged_port_start=lowest_unprivileged_port(),

@@ -252,7 +252,7 @@ from ..module_utils.api.redaction import scrubbed
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.basics.waiting import wait_for
-from ..module_utils.cluster.members.ids import name_in
+from ..module_utils.cluster.members.ids import name_in_unit
 from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, with_identity
 from ..module_utils.host.installed.drop_in_changes import note_start
 from ..module_utils.host.installed.launcher_files import (
@@ -368,7 +368,7 @@ def check_node(module: Any, service: str, wanted: str) -> None:
     """With a wrong address in the inventory, a healthy member could be stopped instead."""
     unit = properties(module)
     found = node_id_of(unit["ExecStart"])
-    name = name_in(found) if has_fresh_ids(read_text(unit["FragmentPath"])) else found
+    name = name_in_unit(found, has_fresh_ids(read_text(unit["FragmentPath"])))
     if found and wanted not in (found, name) and unit["ActiveState"] == "active":
         text = "The service %s on this host runs %s, not %s. No changes were made. Correct the"
         text = text % (service, found, wanted) + " inventory."

@@ -117,9 +117,9 @@ class Run:
 class LocalHosts:
     """``hosts["n1"]`` is a Host. ``variables`` and ``host_variables`` make the next inventory."""
 
-    def __init__(self, folder, size=3):
+    def __init__(self, folder, size=3, names=()):
         self.folder = folder
-        self.names = [f"n{number}" for number in range(1, size + 1)]
+        self.names = list(names) or [f"n{number}" for number in range(1, size + 1)]
         self.cluster = SteppedCluster(self._supervise)
         self.variables = {
             **VARIABLES,
@@ -159,13 +159,13 @@ class LocalHosts:
         self._start(names[:FOUNDERS], founders)
         self.post("/cluster/topology/auto-heal/disable", {})
         for size in range(FOUNDERS + 2, len(names) + 1, 2):
-            version = self.cluster.get("n1", "/cluster/config")["configVersion"]
+            version = self.cluster.get(names[0], "/cluster/config")["configVersion"]
             self.post("/cluster/scale", {"role": "core", "count": size, "expectedVersion": version})
             self._start(names[size - 2 : size], [])
 
     def post(self, path, body):
         """Write to the cluster, past the collection. ``path`` is below /api/v1."""
-        response = self.cluster.request("n1", "POST", f"/api/v1{path}", body)
+        response = self.cluster.request(self.names[0], "POST", f"/api/v1{path}", body)
         assert response.status == 200, response.body
 
     def replace_host(self, name):

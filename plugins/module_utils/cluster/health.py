@@ -17,6 +17,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple, TypeVar
 
+from .members.ids import name_in
 from .model import View
 from .quorum import Standing, majority
 
@@ -114,6 +115,15 @@ class Health:
         """Members that the peer lists name, and the inventory lacks. Nobody asks them."""
         answered = {view.node_id for view in self.views}  # under another name in the inventory
         return tuple(sorted(self.in_peer_lists - self.listed - answered))
+
+    def member_behind(self, node: str) -> str:
+        """Return the member's name for a node that the inventory lacks.
+
+        A view has the name if the task knows it, and otherwise the id that a node has reported.
+        """
+        reports = (view.processes for view in self.views if view.processes)
+        is_process = any(node in (report.own, *report.voters) for report in reports)
+        return name_in(node) if is_process else node
 
     @cached_property
     def absent_running(self) -> tuple[str, ...]:

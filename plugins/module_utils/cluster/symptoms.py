@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 from textwrap import shorten
@@ -113,7 +112,7 @@ def wrong_identity(look: Health, view: View) -> Finding | None:
         return None
     if node not in look.ids:
         name = view.name or view.endpoint
-        member = re.sub(r"-\d+$", "", view.id) if view.processes else node
+        member = look.member_behind(view.id)
         sentence = UNKNOWN_ID % (name, view.endpoint, node, member)
         return Finding("foreign", sentence, node=name, blocks=COMPLETE)
     if view.name in (None, node):

@@ -14,7 +14,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.cluster.members.ids import name_in
 from ...module_utils.host.installed.belonging import names_one_of
 from ...module_utils.host.installed.identity import Identity, explain
 from ...module_utils.host.jars.node_jar import april_refusal
@@ -96,7 +95,7 @@ def _identity(node: HostVariables, member: Member, seen: Seen | None, listed_id:
         host=node.host,
         wanted=member["id"],
         socket=member["socket"],
-        installed=name_in(seen["node_id"]) if seen.get("fresh_ids") else installed_id(seen),
+        installed=installed_id(seen),
         peers=seen["peers"],
         is_active=seen["active"],
         boot_id=seen.get("boot_id", ""),

@@ -4,7 +4,8 @@
 
 """Which members the units on the hosts stand for.
 
-A unit with a launcher has the names of members. One from before the launcher has ids of processes.
+A unit has the names of members. Only one of release 0.15.0 has ids of processes, and each module
+that reads a unit says so with ``lacks_adapter``.
 """
 
 from __future__ import annotations
@@ -12,11 +13,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ...module_utils.basics.release import RC4
-from ...module_utils.cluster.members.ids import members_now, name_in
-from ...module_utils.host.jars.node_jar import generation_on
+from ...module_utils.cluster.members.ids import members_now, name_in_unit
 
-Seen = Mapping[str, Any]  # of _aether_host_info or _aether_preflight_info
+Seen = Mapping[str, Any]  # of _aether_host_info, _aether_preflight_info or _aether_lock
 
 
 def with_names(seen: Seen, looks: Iterable[Seen]) -> Seen:
@@ -29,13 +28,12 @@ def with_names(seen: Seen, looks: Iterable[Seen]) -> Seen:
         return seen
     units = [seen, *(look for look in looks if look.get("peers") and not _has_names(look))]
     peers = ["%s:%s" % member for member in members_now(units).items()]
-    return {**seen, "node_id": name_in(seen["node_id"]), "peers": peers}
+    return {**seen, "node_id": installed_id(seen), "peers": peers}
 
 
 def installed_id(seen: Seen) -> str:
     """The member whose unit is on a host. Empty without one."""
-    node_id = str(seen.get("node_id", ""))
-    return node_id if _has_names(seen) else name_in(node_id)
+    return name_in_unit(str(seen.get("node_id", "")), not _has_names(seen))
 
 
 def listed_members(seen: Seen) -> set[str]:
@@ -46,4 +44,4 @@ def listed_members(seen: Seen) -> set[str]:
 
 
 def _has_names(seen: Seen) -> bool:
-    return generation_on(seen) != RC4 or bool(seen.get("has_launcher"))
+    return not seen.get("lacks_adapter")

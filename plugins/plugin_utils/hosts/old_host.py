@@ -12,11 +12,11 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ...module_utils.cluster.members.ids import name_of
 from ...module_utils.host.installed.belonging import names_one_of
 from ..ansible_compat.variables import Rendered, loader_of, raw_variables
 from ..inventory.cluster import Inventory, members
 from ..run_state import PRIVATE
+from .installed_ids import installed_id
 
 # Members may share one, behind a gateway. It would lead to another host.
 ADDRESSES = ("ansible_host", "ansible_ssh_host")
@@ -44,7 +44,7 @@ def wrong_old_host(
     cluster, node, peers = inventory.cluster_of(host), facts.get("node_id"), facts.get("peers")
     others = [m for m in members(hostvars, groups[group]) if m["id"] != replaced]
     sockets = [other["socket"] for other in others]
-    if node and name_of(node, [replaced, *(other["id"] for other in others)]) != replaced:
+    if node and installed_id(facts) != replaced:
         return "%s runs %s, not %s." % (host, node, replaced)
     if cluster not in ("", group) or peers and not names_one_of(peers, sockets):
         return "The node on %s belongs to another cluster." % host

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
-from ...module_utils.cluster.members.ids import name_in
+from ...module_utils.cluster.members.ids import name_in_unit
 from ...module_utils.host.installed.belonging import names_one_of
 from ...module_utils.host.installed.running import NOT_OURS
 from ..inventory.cluster import Inventory, Member, members_of
@@ -195,8 +195,7 @@ class Cluster:
 
 def _name(peer: str, node: Data) -> str:
     """Return the member that ID:ADDRESS:PORT stands for."""
-    node_id = peer.partition(":")[0]
-    return name_in(node_id) if node["fresh_ids"] else node_id
+    return name_in_unit(peer, node["lacks_adapter"])
 
 
 def _lists(heading: str, things: Mapping[str, Sequence[str]]) -> list[str]:

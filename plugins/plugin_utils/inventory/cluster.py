@@ -23,6 +23,7 @@ from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.limits import MEMBERS, NAME_LENGTH
 from ...module_utils.basics.names import LOOPBACK, is_host, is_node_id
+from ...module_utils.cluster.members.ids import LONGEST_SUFFIX
 from ..plain import plain
 from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group
@@ -41,6 +42,7 @@ from .variables import (
 Member = Data
 
 REFUSED = "The inventory is refused: %s."
+LONGEST_NAME = NAME_LENGTH.most - LONGEST_SUFFIX  # the limit counts for the id of a process
 MEMBER_VARIABLES = (
     "aether_address",
     "ansible_host",
@@ -261,8 +263,8 @@ def wrong_members(found: Sequence[Member]) -> dict[str, str]:
     are_apart = not all(LOOPBACK.fullmatch(member["address"]) for member in found)
     for member in found:
         address, text = member["address"], ""
-        if len(member["id"]) > NAME_LENGTH.most:
-            text = f"aether_node_id of %(host)s {NAME_LENGTH.exceeded}"
+        if len(member["id"]) > LONGEST_NAME:
+            text = f"aether_node_id of %(host)s has more than {LONGEST_NAME} characters. Shorten it"
         elif not is_node_id(member["id"]):
             text = "aether_node_id of %(host)s is '%(id)s'. Use letters, digits, '.', '_' and '-'"
         elif ":" in address or not is_host(address):

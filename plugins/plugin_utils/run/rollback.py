@@ -65,7 +65,8 @@ def _has(entries: Sequence[str], node: str) -> bool:
 def _used_ids(run: RunState) -> list[str]:
     """Of the former processes, and of those that this run may have started."""
     looks = run.inspections.values()
-    listed = [entry.partition(":")[0] for look in looks for entry in look["peers"]]
+    with_ids = [look for look in looks if look.get("lacks_adapter")]
+    listed = [entry.partition(":")[0] for look in with_ids for entry in look["peers"]]
     noted = [look["last_id"] for look in looks]
     return [*listed, *noted, *(step.start.node_id for step in run.plan.steps)]
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from ...basics.errors import Data
 from ...basics.host_state import HostState
+from .ids import name_in_unit
 
 FILTER_MISSING = "missing"
 FILTER_OUTDATED = "outdated"
@@ -112,6 +113,16 @@ class Host:
     @property
     def wants_tls(self) -> bool:
         return "=https:" in self.endpoint
+
+    @property
+    def listed_names(self) -> list[str]:
+        """The members in the peer list of its unit."""
+        return [name_in_unit(peer, self.state.lacks_adapter) for peer in self.state.peers]
+
+    @property
+    def listed_ids(self) -> list[str]:
+        """The processes in that list. A launcher's list has none."""
+        return [peer.partition(":")[0] for peer in self.state.peers if self.state.lacks_adapter]
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Host:

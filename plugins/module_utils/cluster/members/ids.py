@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 NUMBERED = re.compile(r"(.+)-([0-9]{1,12})")
+LONGEST_SUFFIX = 13  # the characters that an id adds to a name
 
 
 def id_of(name: str, number: int) -> str:
@@ -18,9 +19,18 @@ def id_of(name: str, number: int) -> str:
 
 
 def name_in(own_id: str) -> str:
-    """The inverse of id_of. Only for ids in a unit that the collection has written."""
+    """The inverse of id_of. Only for the id of a process: it would cut the name app-1, too."""
     found = NUMBERED.fullmatch(own_id)
     return found[1] if found else own_id
+
+
+def name_in_unit(entry: str, lacks_adapter: bool) -> str:
+    """Return the member that a unit's own id, or an entry of its peer list, stands for.
+
+    Only a unit of release 0.15.0, which lacks the adapter, has ids of processes. Others have names.
+    """
+    listed = entry.partition(":")[0]
+    return name_in(listed) if lacks_adapter else listed
 
 
 def name_of(node_id: str, names: Collection[str | None]) -> str:
@@ -37,7 +47,10 @@ def number_of(node_id: str) -> int:
 
 def fresh_number(used: Iterable[str], names: Collection[str]) -> int:
     """Above that of each id in ``used``. No member's id with it is the name of another."""
-    return max(map(number_of, [*used, *names]), default=0) + 1
+    number = max(map(number_of, used), default=0) + 1
+    while any(id_of(name, number) in names for name in names):
+        number += 1
+    return number
 
 
 def members_now(units: Sequence[Mapping[str, Any]]) -> dict[str, str]:

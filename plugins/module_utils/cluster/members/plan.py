@@ -48,7 +48,8 @@ class Observed:
     without_adapter: Sequence[str] = ()  # they run as release 0.15.0 has installed them
     admitted: Sequence[str] = ()  # by the adapter of each running member
     last_ids: Sequence[str] = ()  # the node id that each host has started last
-    listed_ids: Sequence[str] = ()  # all in the peer lists on the hosts
+    listed_names: Sequence[str] = ()  # the members in the peer lists on the hosts
+    listed_ids: Sequence[str] = ()  # the processes in those lists; a launcher lists none
 
 
 @dataclass(frozen=True)

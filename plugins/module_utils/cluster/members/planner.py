@@ -172,7 +172,7 @@ class Planner:
     def refuse_lost_hosts(self) -> None:
         """Refuse a forming that needs a member's silent host, with the command that omits it."""
         want = self.want
-        members = {self.seats.name(node_id) for node_id in self.observed.listed_ids}
+        members = set(self.observed.listed_names)
         unreachable = members.intersection(self.observed.unreachable)
         silent = unreachable.difference(self.observed.limited, self.cluster.lists)
         lost = [name for name in self.staying if name in silent]
@@ -190,8 +190,7 @@ class Planner:
         names = with_removed(self.staying, self.want)
         wrong = refusal("member_count", len(self.staying), names)
         wrong = replace(wrong, remedy=self.way_to_a_good_size())
-        listed = {self.seats.name(node_id) for node_id in self.observed.listed_ids}
-        if lacking := ", ".join(sorted(set(map(name_in, listed.difference(self.look.ids))))):
+        if lacking := ", ".join(sorted(set(self.observed.listed_names) - set(self.look.ids))):
             return replace(wrong, problem=f"{wrong.problem} The inventory lacks {lacking}.")
         return wrong
 

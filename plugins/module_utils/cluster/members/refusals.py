@@ -213,7 +213,7 @@ def not_in_inventory(look: Look, nodes: Collection[str]) -> list[Finding]:
 def _unknown_names(cluster: Situation) -> list[str]:
     """Find the ids in the command that name no member."""
     want = cluster.want
-    known = {*cluster.look.ids, *cluster.not_in_inventory, *cluster.observed.listed_ids}
+    known = {*cluster.look.ids, *cluster.not_in_inventory, *cluster.observed.listed_names}
     if want.phase:  # the interrupted full restart may have written the new peer lists
         known.update(want.gone)
     # A member that was declared dead may have left the peer lists in an interrupted replacement.

@@ -74,11 +74,6 @@ def april_refusal(subject: str, release: Mapping[str, Any] | None) -> str:
     return with_code(refusal(subject, Release(**release)), "release")
 
 
-def generation_on(seen: Mapping[str, Any]) -> str:
-    """That of the current release, empty if unknown. ``seen``: of _aether_host_info."""
-    return str((seen.get("jar_releases") or {}).get("current", {}).get("generation", ""))
-
-
 def _manifest_and_pom(path: str) -> tuple[dict[str, str], dict[str, str]]:
     """Both are empty if the file is missing or damaged."""
     try:

@@ -108,7 +108,7 @@ class Installation:
         unit, toml = read_text(UNIT % service), config + "/aether.toml"
         not_ours = foreign(UNIT % service, loaded_unit, toml)
         part.facts = {"node_id": node_id_of(unit), "peers": peers_of(unit), "foreign": not_ours}
-        part.facts["fresh_ids"] = has_fresh_ids(unit)
+        part.facts["lacks_adapter"] = has_fresh_ids(unit)
         releases = inside(install, "releases/" + RELEASE)
         part.filter_files = installed_files(service)
         if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):

@@ -12,7 +12,6 @@ from dataclasses import replace
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.members.host import FILTER_MISSING
-from ...cluster.members.ids import name_in
 from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.refusals import OUTDATED, way_without
 from ...cluster.members.seats import Seats, are_founders_stuck
@@ -82,7 +81,7 @@ def of_members(look: Look, hosts_up: Collection[str]) -> list[Finding]:
         *of_nodes("down", [node for node in gone if node not in hosts_up], SILENT),
     ]
     if look.absent_running:  # no command is advised that removes them
-        names = ", ".join(map(name_in, look.absent_running))
+        names = ", ".join(map(look.member_behind, look.absent_running))
         outdated = flagged("not_in_inventory", OUTDATED % names)
         return [outdated, *wrong, *absent, *_unhealthy(look, new)]
     if not look.holds("majority"):
@@ -127,7 +126,7 @@ def _lost_hosts(look: Look, hosts_up: Collection[str]) -> list[str]:
 
 def _of_absent(look: Look, new: Sequence[str]) -> Finding:
     """Advise on dead members that the inventory lacks."""
-    dead = sorted(map(name_in, look.absent))
+    dead = sorted(map(look.member_behind, look.absent))
     if len(look.ids) in SIZES and not new:
         return removal(dead)
     return replacement(dead, new)

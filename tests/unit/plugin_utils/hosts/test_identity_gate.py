@@ -32,7 +32,7 @@ def refusal(visits, **addresses):
     ("visits", "addresses"),
     [
         ({"n1": seen("n1"), "n2": {}, "n3": {"unreachable": True}}, {}),
-        ({"n1": seen("n1-4", fresh_ids=True)}, {}),
+        ({"n1": seen("n1-4", lacks_adapter=True)}, {}),
         ({"n1": seen("by-hand", foreign=["/etc/aether/aether.toml"])}, {}),
         ({"n1": seen("n1")}, {"n2": "10.0.0.9"}),
         ({"n1": seen("n1")}, {"n1": "a.example", "n2": "b.example", "n3": "c.example"}),

@@ -78,14 +78,13 @@ def test_a_keeper_that_is_not_wanted_stops(installed):
     assert options_for(installed, aether_keeper=False, before_change=True) is None
 
 
-def without_a_plan(has_launcher=True, active=True):
+def without_a_plan(lacks_adapter=False, active=True):
     """The inventory has n1 to n3, and the peer list also n4 and n5."""
     inspection = {
         "python": "/usr/bin/python3",
         "active": active,
         "peers": [f"n{number}:n{number}:8090" for number in range(1, 6)],
-        "jar_releases": {"current": {"generation": "rc4"}},
-        "has_launcher": has_launcher,
+        "lacks_adapter": lacks_adapter,
     }
     groups = {"aether_nodes": ["n1", "n2", "n3"]}
     hosts = {
@@ -100,7 +99,7 @@ def test_an_older_inventory_does_not_make_a_keeper_forget_members():
         without_a_plan()
 
 
-@pytest.mark.parametrize("reason", [{"active": False}, {"has_launcher": False}])
+@pytest.mark.parametrize("reason", [{"active": False}, {"lacks_adapter": True}])
 def test_a_peer_list_that_may_name_previous_members_refuses_no_keeper(reason):
     assert without_a_plan(**reason)["state"] == "started"
 

@@ -44,7 +44,8 @@ def observed(params: Options, hosts: Sequence[Host]) -> Observed:
         without_adapter=[h.id for h in reached if h.state.lacks_adapter and h.state.active],
         admitted=_admitted(reached),
         last_ids=[host.state.last_id for host in reached if host.state.last_id],
-        listed_ids=[peer.partition(":")[0] for host in reached for peer in host.state.peers],
+        listed_names=[name for host in reached for name in host.listed_names],
+        listed_ids=[node_id for host in reached for node_id in host.listed_ids],
     )
 
 

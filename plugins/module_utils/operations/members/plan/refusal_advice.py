@@ -77,7 +77,7 @@ def _with_command(refusal: Finding, start: str) -> Finding:
 
 def hosts_for_ids(look: Look, want: Want, hosts: Sequence[Host]) -> list[Finding]:
     """Refuse options that name a member by its host. A new host may be named like an old id."""
-    listed = {peer.partition(":")[0] for host in hosts for peer in host.state.peers}
+    listed = {name for host in hosts for name in host.listed_names}
     installed = {host.services.installed_id for host in hosts}
     known_ids = {*look.ids, *look.absent, *listed, *installed}
     # Where the unit has another id, that of the inventory may be the mistake.

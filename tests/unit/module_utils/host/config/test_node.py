@@ -195,7 +195,7 @@ def test_backup_and_numbered_names_are_fine():
 
 def test_the_preflight_knows_members_by_their_names():
     look = {"clock": {}, "node_id": "n1-4", "peers": ENTRIES, "active": True}
-    look["jar_releases"] = {"current": {"generation": "rc4"}}
+    look["lacks_adapter"] = True
     (entry,) = for_preflight(inventory({"n1": {"aether__look": look}}))
     assert (entry["facts"]["node_id"], entry["facts"]["peers"][1]) == ("n1", "n2:n2:8090")
 

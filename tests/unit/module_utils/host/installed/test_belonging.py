@@ -27,8 +27,8 @@ HOSTVARS = {
 GROUPS = {"aether_nodes": ["a", "b", "new"], "other_nodes": ["staging"]}
 
 
-def problem(host="old", node_id="n3", peers=HERE, active=True):
-    facts = {"node_id": node_id, "peers": peers, "active": active}
+def problem(host="old", node_id="n3", peers=HERE, active=True, **more):
+    facts = {"node_id": node_id, "peers": peers, "active": active, **more}
     return wrong_old_host(HOSTVARS, GROUPS, "aether_nodes", host, "n3", facts)
 
 
@@ -36,7 +36,7 @@ def problem(host="old", node_id="n3", peers=HERE, active=True):
     "facts",
     [
         {},
-        {"node_id": "n3-7"},
+        {"node_id": "n3-7", "lacks_adapter": True},
         {"node_id": "", "peers": [], "active": False},
     ],
 )
@@ -49,6 +49,7 @@ def test_the_old_host_of_the_member_may_be_stopped(facts):
     [
         ({"host": "staging"}, "belongs to another cluster"),
         ({"node_id": "n2"}, "old runs n2, not n3"),
+        ({"node_id": "n3-7"}, "old runs n3-7, not n3"),
         ({"peers": THERE}, "belongs to another cluster"),
         ({"peers": THERE, "active": False}, "belongs to another cluster"),
         ({"node_id": "", "peers": []}, "does not tell its node id"),

@@ -46,7 +46,7 @@ def test_the_unit_says_where_the_files_are_and_all_of_them_go(host):
     (host.root / "lib/aether/.m2/repository").symlink_to(host.root / "lib/aether/repository")
     host.write("elsewhere/repository/other.jar")
     part = host.node(data_dir=str(host.root / "elsewhere"))
-    assert not part.facts["fresh_ids"]  # a unit with a launcher has the member's name
+    assert not part.facts["lacks_adapter"]  # a unit with a launcher has the member's name
     shown = ["aether.former", "etc/aether", "lib/aether", "opt/aether", "units/aether.service"]
     assert removal.paths_of(part) == ([str(host.root / path) for path in shown], [])
     removal.remove(host.module, part)
@@ -233,7 +233,7 @@ ALL = ["exporter", "keeper", "node"]
 def seen(node_id="", peers=PEERS, foreign=(), cluster="aether", endpoints=(), fresh=False):
     part = {"removes": ["/opt/aether"], "stays": [], "changes": True}
     node = {"node_id": node_id, "peers": peers, "foreign": foreign, "active": True}
-    node["fresh_ids"] = fresh
+    node["lacks_adapter"] = fresh
     keeper, exporter = {**part, "cluster": cluster}, {**part, "endpoints": endpoints}
     return {"parts": {"node": {**part, **node}, "keeper": keeper, "exporter": exporter}}
 
