@@ -25,7 +25,7 @@ from harness import alerts, changes, deployment, life, nodes, plays, proxy, rows
 from harness.bed import HOSTS, Bed, RowFailed
 from harness.row import measure
 
-FOUNDERS = {f"n{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
+FOUNDERS = {f"app-{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:

@@ -30,7 +30,8 @@ class Change:
 
 def with_new(row: Row, count: int) -> dict[str, str]:
     members = row.bed.state.members
-    names = (f"n{number}" for number in itertools.count(1) if f"n{number}" not in members)
+    all_names = (f"app-{number}" for number in itertools.count(1))
+    names = (name for name in all_names if name not in members)
     return {**members, **dict(zip(names, row.bed.empty_hosts(count)))}
 
 

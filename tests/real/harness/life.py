@@ -66,16 +66,26 @@ def record(row: Row) -> None:
 
 
 def _answer_like(bed: Bed, recording: dict) -> dict:
-    """Ask the same member, unless another one has its role for a partition now."""
+    """Ask the same member, unless another one has its role for a partition now.
+
+    The recordings keep the names of the simulated nodes: n2-1 stands for app-2-1.
+    """
 
     def role(body: object) -> object:
         return body.get("servedByOwner") if isinstance(body, dict) else None
 
-    for name in sorted(bed.state.members, key=lambda name: f"{name}-1" != recording["node"]):
-        status, text = nodes.ask(bed, bed.host_of(name), recording["path"])
+    path = re.sub(r"\bn(?=\d-)", "app-", recording["path"])
+    ids = {name: _with_recorded_ids(f"{name}-1") for name in bed.state.members}
+    for name in sorted(ids, key=lambda name: ids[name] != recording["node"]):
+        status, answer = nodes.ask(bed, bed.host_of(name), path)
+        text = _with_recorded_ids(answer)
         if status == recording["status"] and role(json.loads(text)) == role(recording["body"]):
-            return {**recording, "node": f"{name}-1", "body": json.loads(text)}
+            return {**recording, "node": ids[name], "body": json.loads(text)}
     raise RowFailed(f"No member answers {recording['path']} as it was recorded")
+
+
+def _with_recorded_ids(text: str) -> str:
+    return re.sub(r"\bapp-(?=\d-)", "n", text)
 
 
 def lower_logging(row: Row) -> None:

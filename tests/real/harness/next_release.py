@@ -43,7 +43,7 @@ def switchover(row: Row) -> None:
     bed, state = row.bed, row.bed.state
     if state.group == plays.TARGET:
         raise RowFailed("This cluster has had its switchover.")
-    target = dict(zip(("g1", "g2", "g3"), bed.empty_hosts(3)))
+    target = dict(zip(("green-1", "green-2", "green-3"), bed.empty_hosts(3)))
     plays.write_inventory(bed, state.members, {}, target)
     sides = ["-e", f"aether_from={state.group}", "-e", f"aether_to={plays.TARGET}"]
     row.step("switchover", *sides, *WITH_DATA_LOSS)
