@@ -3,11 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 platforms:
-  - name: n1
+  - name: app-1
     groups: [aether_nodes]
-  - name: n2
+  - name: app-2
     groups: [aether_nodes]
-  - name: n3
+  - name: app-3
     groups: [aether_nodes]
 provisioner:
   inventory:

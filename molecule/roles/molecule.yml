@@ -5,11 +5,11 @@
 # Runs README's play of three roles, and the examples in the roles' READMEs, as a user does: from
 # another folder, with the installed collection and Ansible's defaults. prepare.yml makes that folder.
 platforms:
-  - name: n1
+  - name: app-1
     groups: [aether_nodes]
-  - name: n2
+  - name: app-2
     groups: [aether_nodes]
-  - name: n3
+  - name: app-3
     groups: [aether_nodes]
 provisioner:
   env:

@@ -4,15 +4,15 @@
 ---
 # Aether's scaling runbook: add nodes, verify, scale a slice up and down, remove nodes.
 platforms:
-  - name: n1
+  - name: app-1
     groups: [aether_nodes]
-  - name: n2
+  - name: app-2
     groups: [aether_nodes]
-  - name: n3
+  - name: app-3
     groups: [aether_nodes]
-  - name: n4
+  - name: app-4
     groups: [spare]
-  - name: n5
+  - name: app-5
     groups: [spare]
   - name: outside
     groups: [strangers]

@@ -8,4 +8,4 @@
 - name: Drain and stop two members, and close their seats
   ansible.builtin.import_playbook: ../../playbooks/remove_node.yml
   vars:
-    aether_remove: [n5, n4]
+    aether_remove: [app-5, app-4]

@@ -47,7 +47,7 @@ NEXT = """
 Try next: stop a node, look at the cluster, and fix it.
 In a shell of root, first run '. .dev/venv/bin/activate'.
 
-    tests/sandbox/hosts.py exec quickstart n3 systemctl stop aether
+    tests/sandbox/hosts.py exec quickstart app-3 systemctl stop aether
     ansible-playbook -i {five} pragmatica.aether.status
     ansible-playbook -i {five} pragmatica.aether.site
 

@@ -15,8 +15,8 @@ from pathlib import Path
 from client import Requests
 
 ROOT = Path(__file__).resolve().parents[2]
-THREE = ["n1", "n2", "n3"]
-FIVE = [*THREE, "n4", "n5"]
+THREE = ["app-1", "app-2", "app-3"]
+FIVE = [*THREE, "app-4", "app-5"]
 
 
 class Progress:

@@ -53,7 +53,7 @@ def test_from_nothing_to_five_under_traffic_and_again():
     assert int(failed) == 0 and int(sent) > 100, first
     assert FIVE_HOSTS.stat().st_mode & 0o077 == 0, "others can read the secret"
     shares = re.findall(r"^Requests served .*", first, re.M)
-    before, after = (len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares)
+    before, after = (len(re.findall(r"app-\d [1-9]\d*%", line)) for line in shares)
     assert before == 3 and after >= 4, shares  # each slice runs on 80% of the members
 
     stop, status, site = re.findall(r"^    (.*)", first.partition("Try next")[2], re.M)
@@ -64,5 +64,5 @@ def test_from_nothing_to_five_under_traffic_and_again():
 
     again = run("bin/quickstart")
     assert "there is one already" in again
-    changed = re.findall(r"^n\d .*?changed=(\d+).*?failed=(\d+)", again, re.M)
+    changed = re.findall(r"^app-\d .*?changed=(\d+).*?failed=(\d+)", again, re.M)
     assert changed == [("0", "0")] * 5, again[-6000:]

@@ -51,7 +51,7 @@ def test_three_members_grow_to_five_and_nothing_stays(tmp_path):
     failed, sent = map(int, re.match(r"(\d+) of (\d+) requests failed", lines[-1]).groups())
     assert failed == 0 and sent > 50, done.stdout
     shares = re.findall(r"^Requests served .*", done.stdout, re.M)
-    assert [len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares] == [3, 5], shares
+    assert [len(re.findall(r"app-\d [1-9]\d*%", line)) for line in shares] == [3, 5], shares
     assert list(tmp_path.iterdir()) == []
     pid_files = list(RUN.glob("*/pid"))
     assert len(pid_files) == 5

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 
 def test_each_member_votes_under_its_first_id(member):
-    assert member.voters() == ["n1-1", "n2-1", "n3-1"]
+    assert member.voters() == ["app-1-1", "app-2-1", "app-3-1"]
 
 
 def test_the_host_has_noted_the_id(member):
@@ -16,7 +16,7 @@ def test_the_host_has_noted_the_id(member):
 
 
 def test_the_members_are_admitted(member):
-    assert member.admitted() == ["n1", "n2", "n3"]
+    assert member.admitted() == ["app-1", "app-2", "app-3"]
 
 
 def test_the_management_api_needs_a_key(host):

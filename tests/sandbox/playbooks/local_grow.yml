@@ -5,7 +5,7 @@
 # Aether's scaling runbook with the modules, for nodes that are local processes.
 # On your own hosts use the playbook add_node, which also plans, locks, resumes and rolls back.
 - name: Open two seats
-  hosts: n1
+  hosts: app-1
   gather_facts: false
   module_defaults: &cluster
     group/pragmatica.aether.aether:
@@ -35,7 +35,7 @@
       changed_when: true
 
 - name: Start both new nodes, which get their seats together
-  hosts: n4,n5
+  hosts: app-4,app-5
   gather_facts: false
   max_fail_percentage: 0
   module_defaults: *cluster
@@ -44,7 +44,7 @@
       ansible.builtin.import_tasks: tasks/local_start.yml
 
 - name: Scale the slices to all five members
-  hosts: n1
+  hosts: app-1
   gather_facts: false
   module_defaults: *cluster
   tasks:

@@ -11,9 +11,9 @@ testinfra_hosts = ["ansible://aether_nodes", "ansible://spare"]
 
 def test_five_vote_and_no_founder_has_restarted(member):
     voters = member.voters()
-    assert voters[:3] == ["n1-1", "n2-1", "n3-1"]
-    assert [voter.partition("-")[0] for voter in voters[3:]] == ["n4", "n5"]
-    assert member.admitted() == ["n1", "n2", "n3", "n4", "n5"]
+    assert voters[:3] == ["app-1-1", "app-2-1", "app-3-1"]
+    assert [voter.rpartition("-")[0] for voter in voters[3:]] == ["app-4", "app-5"]
+    assert member.admitted() == ["app-1", "app-2", "app-3", "app-4", "app-5"]
 
 
 def test_the_slices_have_followed_the_members(member):

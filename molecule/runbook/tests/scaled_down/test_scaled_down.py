@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-testinfra_hosts = ["ansible://n5"]
+testinfra_hosts = ["ansible://app-5"]
 
 
 def test_only_that_slice_has_another_count(member):

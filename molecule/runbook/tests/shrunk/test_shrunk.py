@@ -12,8 +12,8 @@ testinfra_hosts = ["ansible://aether_nodes"]
 
 
 def test_three_vote_and_none_has_restarted(member):
-    assert member.voters() == ["n1-1", "n2-1", "n3-1"]
-    assert member.admitted() == ["n1", "n2", "n3"]
+    assert member.voters() == ["app-1-1", "app-2-1", "app-3-1"]
+    assert member.admitted() == ["app-1", "app-2", "app-3"]
 
 
 def test_the_slices_have_followed_the_members(member):
@@ -25,6 +25,6 @@ def test_no_lock_is_left(host):
     assert not host.file("/run/aether.lock").exists
 
 
-@pytest.mark.parametrize("source", ["outside", "n4", "n5"])
+@pytest.mark.parametrize("source", ["outside", "app-4", "app-5"])
 def test_strangers_and_removed_hosts_reach_only_the_application(member, source):
     assert member.ports_open_to(source) == ["application"]

@@ -9,7 +9,7 @@
       - "{{ playbook_dir }}/../local_node.py"
       - "{{ local_lock }}"
       - "{{ local_folder }}"
-      - -Daether.cluster.genesis_voters=n1-1,n2-1,n3-1
+      - -Daether.cluster.genesis_voters=app-1-1,app-2-1,app-3-1
       - -Daether.storage.defaultRoot={{ local_folder }}/storage
       - -Djava.class.path={{ inventory_dir }}/admission
       - -Dmaven.repo.local={{ inventory_dir }}/repository
