@@ -50,6 +50,10 @@ options:
     description: The oldest major version of Java that the node can run on.
     type: int
     default: 25
+  java_install:
+    description: Whether the playbooks install Java and git on a host that lacks them.
+    type: bool
+    default: true
   keeper:
     description: Whether the host gets a keeper, whose files must be written, too.
     type: bool

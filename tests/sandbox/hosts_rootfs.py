@@ -44,7 +44,7 @@ PACKAGES = {
 }
 INCLUDE = (
     "systemd,systemd-sysv,dbus,openssh-server,python3,python3-apt,iproute2,iputils-ping,nftables,procps,sudo,curl,"
-    "ca-certificates,kmod,%spython3-cryptography"  # the last for simulated nodes with TLS
+    "ca-certificates,git,kmod,%spython3-cryptography"  # the last for simulated nodes with TLS
 ) % ("" if JDK else "openjdk-25-jdk-headless,")
 # Units that make no sense without hardware, or cost time at boot.
 MASKED = """

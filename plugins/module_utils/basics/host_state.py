@@ -21,6 +21,7 @@ class HostState:
     java: str = ""
     java_version: int = 0
     python: str = ""  # for the collection's programs
+    lacks_git: bool = False  # and the node needs it
     user_exists: bool = False
     group_exists: bool = False
     makes_group: bool = False  # useradd would also create a group of the user's name

@@ -31,7 +31,7 @@ from .installed.adapter import compiled_source
 from .installed.belonging import has_fresh_ids, node_id_of, peers_of
 from .installed.key_files import DERIVED_KEYS, KEY_FILES, KEYS
 from .installed.launcher_files import LauncherFiles, has_launcher
-from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
+from .installed.obstacles import NEEDS, OF_NODE, lacks_git, obstacles_of
 from .installed.ownership import RELEASE, known, name_of, shared_folders
 from .installed.relocation import configured_ports, left_behind
 from .installed.running import what_runs
@@ -167,6 +167,7 @@ def inspect_host(module: Any) -> HostState:
         java=java,
         java_version=java_version,
         python=find_python(module.run_command),
+        lacks_git=lacks_git(given),
         user_exists=bool(account),
         makes_group=bool(has_user_groups and not known(grp.getgrnam, user)),
         release=release,

@@ -34,6 +34,7 @@ PARTS = (
     "install",  # the JAR that the variables name
     "further_preparation",  # more than the installation
     "nftables",
+    "git",
     "needrestart",
     "hand_over",  # the old node gets a step of its own
 )
@@ -116,12 +117,15 @@ def _parts_for_host(
     lacks_needrestart = not any(path.startswith("/etc/needrestart/") for path in state.paths)
     lacks_nft = value_of("aether_firewall", variables) and state.firewall.get("has_nft") is False
     installs_nftables = lacks_nft and (state.active or state.peers or starts_node)
+    installs_git = state.lacks_git and starts_node
+    installs_package = installs_nftables or installs_git
     gets_build = host_plan.release_from or host_plan.prepares_for_build
     return {
         "prepare_host": has_step or fences or installs_nftables or lacks_needrestart,
         "install": starts_node and brings_jar and not jar_problem(variables),
-        "further_preparation": gets_build or installs_nftables or lacks_needrestart or hands_over,
+        "further_preparation": gets_build or installs_package or lacks_needrestart or hands_over,
         "nftables": installs_nftables,
+        "git": installs_git,
         "needrestart": state.active or starts_node,
         "hand_over": hands_over,
     }

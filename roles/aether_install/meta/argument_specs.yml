@@ -41,7 +41,7 @@ argument_specs:
       aether_java_install:
         type: bool
         default: true
-        description: Install O(aether_java_package) if Java is missing or too old.
+        description: Install O(aether_java_package) if Java is missing or too old, and C(git) if it is missing.
       aether_java_package:
         type: str
         default: openjdk-25-jre-headless

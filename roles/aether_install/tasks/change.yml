@@ -10,5 +10,9 @@
   ansible.builtin.import_tasks: install.yml
   when: aether__brings_jar
 
+- name: Install git for Aether's own backup
+  ansible.builtin.include_tasks: git.yml
+  when: aether__host.lacks_git
+
 - name: Keep needrestart from restarting the node
   ansible.builtin.import_tasks: needrestart.yml

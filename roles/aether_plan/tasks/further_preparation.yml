@@ -17,6 +17,12 @@
     tasks_from: nftables.yml
   when: "'nftables' in aether__host_plan.parts"
 
+- name: Install git for Aether's own backup
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: git.yml
+  when: "'git' in aether__host_plan.parts"
+
 - name: Copy the release that the members run
   ansible.builtin.include_tasks: copy_release.yml
   when: aether__host_plan.release_from is truthy and not ansible_check_mode

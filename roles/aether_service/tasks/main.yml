@@ -28,6 +28,12 @@
     - lookup('pragmatica.aether._variable', 'aether_firewall', default=true)
     - not aether__host.firewall.has_nft
 
+- name: Install git for Aether's own backup
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: git.yml
+  when: aether__host.lacks_git
+
 - name: Close the ports to strangers
   pragmatica.aether._aether_firewall:
     phase: for_own_node

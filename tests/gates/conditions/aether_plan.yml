@@ -102,6 +102,9 @@ roles/aether_plan/tasks/further_preparation.yml:
   Install nftables for the packet filter:
     runs: {aether__host_plan.parts: [nftables]}
     skips: {aether__host_plan.parts: []}
+  Install git for Aether's own backup:
+    runs: {aether__host_plan.parts: [git]}
+    skips: {aether__host_plan.parts: []}
   Copy the release that the members run:
     runs: {aether__host_plan.release_from: n2}
     skips:

@@ -40,7 +40,7 @@ OF_NODE = {**FOLDERS, **options(java="java", user="aether", group="aether", serv
 NEEDS = {
     **options(java_version=JAVA_VERSION, keeper=True, keeper_service_name="aether-keeper"),
     **options("path", state_dir="/var/lib/aether-state"),
-    **options(backup_dir=""),
+    **options(backup_dir="", java_install=True),
 }
 
 
@@ -63,6 +63,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
         *_closed(set(used).difference(hidden), given["user"], given["group"]),
         *_shared(given),
         *_of_others(given),
+        *_of_git(given),
         *_of_backup(given),
     ]
     return [obstacle._asdict() for obstacle in dict.fromkeys(found)]
@@ -155,14 +156,29 @@ def _of_others(given: Mapping[str, Any]) -> Iterator[Obstacle]:
             yield _use_subfolder("keeper_dir", states, others[0])
 
 
+def lacks_git(given: Mapping[str, Any]) -> bool:
+    """Tell whether the node needs git, and the host has none.
+
+    Aether's own backup needs it, and every node with a keeper runs with that backup.
+    """
+    has_backup = bool(given.get("keeper") or given.get("backup_dir"))
+    return has_backup and not shutil.which("git", path=COMMANDS)
+
+
+def _of_git(given: Mapping[str, Any]) -> Iterator[Obstacle]:
+    """A missing git that the playbook may not install."""
+    if lacks_git(given) and not given.get("java_install"):
+        yield Obstacle(
+            "no_git",
+            "The node does not start without git, which Aether's own backup needs."
+            " Install git, or set aether_java_install to true.",
+        )
+
+
 def _of_backup(given: Mapping[str, Any]) -> Iterator[Obstacle]:
     """What Aether's own backup lacks. The plan judges a path outside of the data folder."""
     folder, data = given.get("backup_dir"), given["data_dir"]
-    if not folder:
-        return
-    if not shutil.which("git", path=COMMANDS):
-        yield Obstacle("no_git", "With [backup], the node does not start without git. Install it.")
-    if not Path(folder).is_relative_to(data):
+    if not folder or not Path(folder).is_relative_to(data):
         return
     real, real_data = Path(os.path.realpath(folder)), Path(os.path.realpath(data))
     present = existing(str(real))

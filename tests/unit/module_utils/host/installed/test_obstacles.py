@@ -151,9 +151,31 @@ def of_backup(place, folder):
     return [o["code"] for o in module.obstacles_of(given) if o not in without]
 
 
-def test_own_backup_needs_git_and_a_folder_that_the_node_can_write(place, monkeypatch):
+@pytest.mark.parametrize(
+    ("keeper", "backup_dir", "java_install", "is_lacking", "is_refused"),
+    [
+        (True, "", True, True, False),
+        (True, "", False, True, True),
+        (False, "/backup", True, True, False),
+        (False, "/backup", False, True, True),
+        (False, "", False, False, False),
+    ],
+)
+def test_missing_git_is_refused_only_if_the_node_needs_it_and_no_playbook_installs_it(
+    place, monkeypatch, keeper, backup_dir, java_install, is_lacking, is_refused
+):
     monkeypatch.setattr(module, "COMMANDS", str(place))
-    assert of_backup(place, "new") == ["no_git"]
+    given = dict(OPTIONS, keeper=keeper, backup_dir=backup_dir, java_install=java_install)
+    given.update(keeper_service_name="k", state_dir=str(place / "states"))
+    assert module.lacks_git(given) is is_lacking
+    assert ("no_git" in [one["code"] for one in module.obstacles_of(given)]) is is_refused
+    (place / "git").touch(0o755)
+    assert not module.lacks_git(given)
+    assert "no_git" not in [one["code"] for one in module.obstacles_of(given)]
+
+
+def test_own_backup_needs_a_folder_that_the_node_can_write(place, monkeypatch):
+    monkeypatch.setattr(module, "COMMANDS", str(place))
     (place / "git").touch(0o755)
     (place / "data" / "closed").mkdir(0o555, parents=True)
     (place / "data" / "link").symlink_to(place)
