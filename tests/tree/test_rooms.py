@@ -18,6 +18,7 @@ ROOT = PROJECT / "plugins" / "module_utils"
 FLOORS = (
     "basics",
     "cluster",
+    "archive",
     "api",
     "saving",
     "host",

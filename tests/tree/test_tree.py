@@ -30,7 +30,7 @@ def tracked():
 
 LICENCE = ("Copyright: Contributors to the pragmatica.aether project", "GNU General Public License v3.0+", "SPDX-License-Identifier: GPL-3.0-or-later")
 # Texts, for which LICENSE speaks; what was recorded, and what antsibull-changelog keeps.
-WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "tests/released/*.txt", "*.service", "changelogs/changelog.yaml", "changelogs/fragments/*")
+WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*.gz", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "tests/released/*.txt", "*.service", "changelogs/changelog.yaml", "changelogs/fragments/*")
 
 
 def test_every_file_says_its_licence():
