@@ -16,6 +16,7 @@ action_groups:
     - _aether_plan_info
     - aether_quorum_check
     - aether_settings
+    - _aether_archive
     - _aether_slice_jars
     - aether_state
     - _aether_state_info

@@ -70,6 +70,12 @@
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
+    # The keepers' disks may have outlasted those of the nodes.
+    - name: Give the founders the data of an earlier cluster
+      ansible.builtin.include_tasks: tasks/seed_founders.yml
+      vars: {aether__founders: "{{ aether__plan.plan.founders }}"}
+      when: aether__plan.plan.founders is truthy
+
     - name: Start the node
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_roll

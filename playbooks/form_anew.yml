@@ -123,6 +123,11 @@
           ansible.builtin.set_fact:
             aether__failure: "{{ ansible_failed_result | default({}) }}"
 
+    - name: Give the founders the data of the stopped nodes
+      ansible.builtin.import_tasks: tasks/seed_founders.yml
+      vars: {aether__founders: "{{ aether__plan.plan.founders }}"}
+      when: not aether__failed
+
 # Without max_fail_percentage: with it, a failed task with run_once would end the run despite the rescue.
 - name: Work on the hosts while all nodes are stopped
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"

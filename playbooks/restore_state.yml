@@ -9,6 +9,60 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
+# Nodes take data only when they found a cluster. It comes first, so that no slice runs without it.
+- name: Compare the saved data with that of the cluster
+  hosts: "{{ aether_group | default('aether_nodes') if aether__is_given else [] }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  vars:
+    aether__is_discard: "{{ aether_state_discard | default(false) | bool }}"
+    aether__is_restore: "{{ aether__stage is not defined and not aether__is_discard }}"
+    aether__is_given: "{{ aether_state_path | default('') is truthy and aether__is_restore }}"
+  tasks:
+    - name: Look for entities, streams and topics that the cluster lacks
+      pragmatica.aether._aether_archive:
+        state: compared
+        path: "{{ aether_state_path }}"
+        host: "{{ lookup('pragmatica.aether._variable', 'aether_state_host') }}"
+        allow_data_loss: "{{ lookup('pragmatica.aether._variable', 'aether_allow_data_loss') }}"
+      run_once: true
+      register: aether__data
+
+    - name: Check that the state can be restored, before any node stops
+      pragmatica.aether.aether_state:
+        path: "{{ aether_state_path }}"
+        overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
+        overwrite: "{{ lookup('pragmatica.aether._variable', 'aether_state_overwrite') }}"
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
+      environment:
+        PYTHONPATH: /opt/{{ aether_keeper_service_name | default('aether-keeper') }}  # reads TOML before Python 3.11
+      become: "{{ aether_state_host | default('') is truthy }}"
+      delegate_to: "{{ aether_state_host | default(omit, true) }}"
+      check_mode: true
+      changed_when: false
+      run_once: true
+      when: aether__data.path is truthy
+
+    - name: Show what happens to the data
+      ansible.builtin.debug:
+        msg: "{{ aether__data.lines }}"
+      run_once: true
+      when: aether__data.lines is truthy
+
+- name: Restart the cluster with the saved data
+  ansible.builtin.import_playbook: change_members.yml
+  vars:
+    aether_change: full_restart
+    aether__playbook: restore_state
+    aether__restored_hosts: "{{ groups[aether_group | default('aether_nodes')] | default([]) }}"
+    aether__their_variables: "{{ aether__restored_hosts | map('extract', hostvars | default({})) }}"
+    aether__compared: "{{ aether__their_variables | map(attribute='aether__data', default={}) }}"
+    aether__saved_data: "{{ aether__compared | map(attribute='path', default='') | select | first | default('') }}"
+    aether__hosts: "{{ aether__restored_hosts if aether__saved_data else [] }}"
+  when: aether__saved_data is truthy
+
 - name: Restore the state
   hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"
   strategy: linear

@@ -50,6 +50,13 @@
       run_once: true
       register: aether__saved
 
+    - name: Add the entities, streams and topics
+      pragmatica.aether._aether_archive:
+        state: saved
+        path: "{{ aether__saved.path }}"
+      run_once: true
+      register: aether__data
+
     - name: Check that the saved state has the JAR of each slice
       ansible.builtin.assert:
         that: aether__saved.missing_jars is falsy or 'artifact' in aether__allowed
@@ -62,5 +69,5 @@
 
     - name: Show the place and the source of the saved state
       ansible.builtin.debug:
-        msg: "{{ [aether__saved.msg] + aether__saved.table }}"
+        msg: "{{ [aether__saved.msg] + aether__data.lines + aether__saved.table }}"
       run_once: true

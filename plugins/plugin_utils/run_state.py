@@ -72,6 +72,8 @@ class RegisteredPlan:
     members: Sequence[str] = ()
     new: Sequence[str] = ()
     everyone: Sequence[str] = ()
+    reached: Sequence[str] = ()  # the members of those hosts
+    founders: Sequence[str] = ()
     done: bool = False
     stays_stopped: bool = False
     anew: bool = False
@@ -190,6 +192,11 @@ class HostResults:
     later_inspection = AsMapping("aether__java_now")
     # That of the JAR which role aether_install has verified for the host.
     verified_release = AsString("aether__wanted_release")
+
+    @property
+    def brings_saved_data(self) -> bool:
+        """Whether restore_state restarts the cluster for the data of a saved state."""
+        return bool(self.variables.get("aether__saved_data"))
 
     @property
     def is_inventory_checked(self) -> bool:

@@ -21,6 +21,11 @@ def viewer_key(secret: str) -> str:
     return _derived(secret, b"pragmatica.aether-viewer-key-v1")
 
 
+def archive_key(secret: str) -> str:
+    """That with which members ask a keeper for its archive. No node accepts it."""
+    return _derived(secret, b"pragmatica.aether-archive-key-v1")
+
+
 def _derived(secret: str, info: bytes) -> str:
     """One block of HKDF-SHA256. Hosts without TLS lack the library cryptography."""
     block = hmac.digest(hmac.digest(SALT, secret.encode(), "sha256"), info + b"\x01", "sha256")

@@ -26,13 +26,14 @@ from ..basics.times import utc
 try:
     from cryptography import x509
     from cryptography.hazmat.primitives import hashes, serialization
-    from cryptography.hazmat.primitives.asymmetric import ec
+    from cryptography.hazmat.primitives.asymmetric import ec, ed25519
     from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 except ImportError:
     x509 = None  # type: ignore[assignment]
 
 # docs/product.md 2: HKDF-SHA256 of the secret, as a number below the order of P-256.
 SALT, INFO, LENGTH = b"aether-ca-seed", b"aether-ca-key-v1", 32
+KEEPERS_INFO = b"pragmatica.aether-archive-identity-v1"
 ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 AUTHORITY = "Aether Cluster CA"
 LIFE = datetime.timedelta(days=36500)  # it is kept beside the secret, and ends with that
@@ -59,6 +60,22 @@ def authority_certificate(secret: str) -> str:
 def for_a_host(secret: str) -> str:
     """Make the value of the option ``minted_certificates``."""
     return base64.b64encode(_self_signed(authority_key(secret))).decode()
+
+
+def keeper_identity(secret: str) -> str:
+    """Return the key and the certificate with which all keepers serve their archives, as PEM.
+
+    A signature of Ed25519 does not vary, so the same secret always gives the same text.
+    """
+    derived = HKDF(hashes.SHA256(), LENGTH, SALT, KEEPERS_INFO).derive(secret.encode())
+    key = ed25519.Ed25519PrivateKey.from_private_bytes(derived)
+    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "Aether keepers")])
+    begin = datetime.datetime(1970, 1, 2, tzinfo=datetime.timezone.utc)  # whatever a clock shows
+    builder = x509.CertificateBuilder(name, name, key.public_key(), 1, begin, begin + 3 * LIFE)
+    pem = serialization.Encoding.PEM
+    form = serialization.PrivateFormat.PKCS8
+    private = key.private_bytes(pem, form, serialization.NoEncryption())
+    return (private + builder.sign(key, None).public_bytes(pem)).decode()
 
 
 def _self_signed(signer: ec.EllipticCurvePrivateKey) -> bytes:

@@ -16,13 +16,17 @@ import subprocess
 import zipfile
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
+from ..archive.assembly import export
+from ..archive.index import Place
+from ..archive.processes import SEED
 from ..basics.errors import Data
 from .installed.copy_logs import read_copy_logs
+from .installed.host_archive import complete_archive
 from .jars.archive import HEAD, SLICE_MANIFESTS, UnfitJar, opened
 from .jars.jar_folder import JarFolder, path_of
 from .notes.notes import OF_JOBS
@@ -55,6 +59,27 @@ class Disk(JarFolder):
     def copy_logs(self, node_id: str) -> dict[str, bool]:
         """By partition, whether the node's copy has a history."""
         return read_copy_logs(self.data, node_id)
+
+    def archive_index(self) -> Data:
+        """What the archive has of the entities, streams and topics."""
+        with complete_archive(self.saved, self.data) as (_store, index):
+            return asdict(index)
+
+    def export_archive(
+        self, files: Mapping[str, str], places: Iterable[Any], may_link: bool = False
+    ) -> None:
+        """Pack these partitions. ``files``: any name -> a new file."""
+        with complete_archive(self.saved, self.data) as (store, _index):
+            packed = store.path.with_name("packed")
+            export(store, [Place(*place) for place in places], packed)
+            self.export_files({str(packed): file for file in files.values()})
+
+    def store_seed(self, files: Mapping[str, str], sha1: str) -> None:
+        """Leave the data of a new cluster for the launcher."""
+        (file,) = files.values()
+        with open(file, "rb") as source, as_user(self._owner):
+            Path(self.data, SEED).parent.mkdir(0o750, exist_ok=True)
+            write_whole(source, Path(self.data, SEED), 0o600, sha1)
 
     def journal(self, text: str, lines: int) -> str:
         """So many lines of the node's log, from where it last has ``text``."""
@@ -146,9 +171,10 @@ class OwnDisks:
         files: Mapping[str, Path],
         size: int,
         arrived: Callable[[str], object] = str,
+        **arguments: Any,
     ) -> Answers:
         """Raises OSError, so that a keeper saves no state without its JARs."""
-        getattr(self.folders[node], request)(files)
+        getattr(self.folders[node], request)(files, **arguments)
         for name in files:
             arrived(name)
         return Answers({node: None}, {})

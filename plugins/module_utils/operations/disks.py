@@ -43,5 +43,6 @@ class Disks(Protocol):
         files: Mapping[str, Path],
         size: int,
         arrived: Callable[[str], object] = ...,
+        **arguments: Any,
     ) -> Answers:
         """Make a request that writes ``files`` on this machine."""

@@ -8,6 +8,7 @@ FOLDER/
     CLUSTER-20261220T181500Z-12/    a saved state (saved.py) with its date and number
         discarded/                  a person has given this state up
     confirmed.json                  when the cluster last showed the newest one
+    archive*                        entities, streams and topics (archive/follower.py)
     uninstalled/                    states of a cluster that was removed; no keeper reads them
 """
 
@@ -19,9 +20,11 @@ from .lineage import Version
 
 MANIFEST = "manifest.json"
 STATE = "state.json"
+DATA = "data.sqlite.gz"  # only in the states of save_state and of another site
 DISCARDED = "discarded"
 CONFIRMED = "confirmed.json"
 SET_ASIDE = "uninstalled"
+OF_ARCHIVE = ("archive.sqlite*", "archive-previous.sqlite", "archive-seed-*")  # patterns
 STATE_FOLDER = re.compile(r"(?P<cluster>.*)-[0-9]{8}T[0-9]{6}Z-(?P<number>[0-9]{1,15})")
 
 

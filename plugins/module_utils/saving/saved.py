@@ -9,6 +9,7 @@
         state.json                          the state, see state.py
         blueprints/GROUP_NAME_VERSION.toml
         artifacts/GROUP_NAME_VERSION.jar    from the hosts' disks, or the cluster's repository
+        data.sqlite.gz                      entities, streams and topics; it has its own checksums
 
 All files are written to ``DIRECTORY.part``, which is renamed at the end. So a saved state is
 complete or missing, even if the process is killed. The manifest shows whether a file was changed
@@ -30,11 +31,11 @@ from typing import Any
 
 from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
-from ..basics.files import ZIP_ERRORS, sync
+from ..basics.files import ZIP_ERRORS, read_json, sync
 from ..basics.limits import STATE_FILE
 from ..basics.release import MASKS
 from . import stored
-from .layout import MANIFEST, STATE
+from .layout import DATA, MANIFEST, STATE
 from .lineage import Version
 from .state import State, as_data, dormant, from_data
 
@@ -147,6 +148,16 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
         for path in Path(folder).rglob("*.*")
     }
     stored.write(Path(folder, MANIFEST), {**about, "format": FORMAT, "files": files})
+
+
+def note_data(path: Path) -> None:
+    """Note in the manifest that the state has a file of data, so that its absence is noticed."""
+    about = _load(str(path), MANIFEST, MANIFEST_FORM)
+    stored.write(path / MANIFEST, {**about, "data": DATA})
+
+
+def has_data(path: Path) -> bool:
+    return "data" in read_json(str(path / MANIFEST))
 
 
 def read(path: str, with_checksums: bool = True) -> Saved:

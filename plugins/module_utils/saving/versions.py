@@ -24,6 +24,7 @@ from ..basics.errors import Data
 from ..basics.standby import Standby
 from ..cluster.quorum import majority
 from . import stored
+from .archive_report import ArchiveReport, archive_report_from
 from .lineage import ANEW, Copy, Mark, Version, copy_from, mark, version_from
 
 # A number that is further ahead than this is wrong. So nobody can use up the numbers.
@@ -66,6 +67,7 @@ class Report:
     ``unreadable``: sentences about its newest states that are damaged. Only an inspection has them.
     ``holds_back_counts``: the cluster has temporary counts, which it does not save.
     ``cannot_copy``: its last copy to another site has failed.
+    ``archive``: None from a keeper of collection 0.16.0. A malformed one leaves the rest valid.
     """
 
     versions: tuple[Version, ...] = ()
@@ -85,6 +87,7 @@ class Report:
     unreadable: tuple[str, ...] = ()
     holds_back_counts: bool = False
     cannot_copy: bool = False
+    archive: ArchiveReport | None = None
 
     @cached_property
     def heads(self) -> tuple[Copy, ...]:
@@ -154,6 +157,7 @@ def report_from(data: Any) -> Report | None:
         confirmed_runs=data.get("confirmed_runs") or {},
         unreadable=tuple((data.get("unreadable") or ())[:MOST]),
         holds_back_counts=bool(data.get("holds_back_counts")),
+        archive=archive_report_from(data.get("archive")),
     )
 
 

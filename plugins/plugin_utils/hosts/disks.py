@@ -109,9 +109,10 @@ class HostDisks:
         files: Mapping[str, Path],
         size: int,
         arrived: Callable[[str], object] = str,
+        **arguments: Any,
     ) -> Answers:
         """A request that writes ``files`` on the controller, of ``size`` bytes together."""
-        work = partial(_fetch, request=request, files=files, arrived=arrived)
+        work = partial(_fetch, request=request, files=files, arrived=arrived, **arguments)
         return self._visit([node], work, PATIENCE + len(files), size)
 
     def _visit(
@@ -176,12 +177,13 @@ def _fetch(
     request: str,
     files: Mapping[str, Path],
     arrived: Callable[[str], object] = str,
+    **arguments: Any,
 ) -> None:
     left = list(files)
     while left:
         with host.temporary_folder() as folder:
             there = _paths_in(folder, left)
-            left = ask(host, disk, request, files=there, may_link=True) or []
+            left = ask(host, disk, request, files=there, may_link=True, **arguments) or []
             transfer = host.fetch if host.can_fetch else partial(_fetch_in_parts, host)
             for name in sorted(there.keys() - left):
                 transfer(there[name], files[name])

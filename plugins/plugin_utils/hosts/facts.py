@@ -14,7 +14,7 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
 from ..ansible_compat.running_task import running_task
-from ..inventory.backup_option import backup_of
+from ..inventory.backup_option import backup_of, restores_data
 from ..inventory.cluster import (
     Inventory,
     cluster_name,
@@ -122,6 +122,7 @@ def _for_later_steps(variables: HostVariables, has_graceful_step: bool) -> Data:
         "check_problem": check_problem(variables),
         "keeps_states": value_of("aether_keeper", variables),
         "has_own_backup": backup_of(variables) is not None,
+        "restores_data": restores_data(variables),
         "accepted": _accepted(variables),
         "runs_tasks_first": any(map(variables.get, own_tasks)),
     }

@@ -9,6 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleError
 from ansible.utils.vars import merge_hash
 
+from ...module_utils.archive.processes import OWN_BACKUP
 from ...module_utils.cluster.data.own_backup import OwnBackup, enabled_backup
 from .variables import Variables, value_of
 
@@ -18,6 +19,18 @@ def backup_of(variables: Variables) -> OwnBackup | None:
     names = ("aether_config", "aether_host_config", "aether_extra_env")
     config, of_host, environment = (value_of(name, variables) for name in names)
     return enabled_backup(merge_hash(config, of_host).get("backup"), environment)
+
+
+def node_backup(variables: Variables) -> OwnBackup | None:
+    """Return the user's backup, or else the one that the archive of data needs."""
+    for_archive = OwnBackup(OWN_BACKUP) if value_of("aether_keeper", variables) else None
+    return backup_of(variables) or for_archive
+
+
+def restores_data(variables: Variables) -> bool:
+    """Tell whether a new cluster reads the declarations of its streams from a backup."""
+    backup = node_backup(variables)
+    return backup is not None and backup.restore != "fresh"
 
 
 def backup_option(variables: Variables) -> dict[str, str]:

@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from ...module_utils.api.minting import authority_certificate
+from ...module_utils.api.minting import authority_certificate, keeper_identity
+from ...module_utils.archive.exchange import CERTIFICATE_FILE, certificate_in
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.installed.launcher_files import FOLDER
 from ..inventory.paths import ROOT
@@ -25,6 +26,8 @@ def launcher_files(variables: Variables) -> list[Data]:
     files: list[Data] = [{"path": f"{folder}/{n}", "content": text} for n, text in texts.items()]
     # Also without aether_tls, because plain ports turn into HTTPS.
     secret = value_of("aether_cluster_secret", variables)
+    of_keepers = certificate_in(keeper_identity(secret))
+    files.append({"path": f"{folder}/{CERTIFICATE_FILE}", "content": of_keepers})
     return [*files, authority_file(f"{folder}/ca.pem", secret)]
 
 

@@ -28,6 +28,7 @@ from ...module_utils.host.config.sections import Database
 from ...module_utils.host.installed.key_files import DERIVED_KEYS, KEY_FILES, KEYS, SECRET
 from ...module_utils.host.installed.running import SECRET_OPTIONS
 from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
+from ..inventory.backup_option import backup_of, node_backup
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart
 from ..inventory.variables import Variables, value_of
@@ -49,6 +50,8 @@ class NodeFiles:
         self.variables, self.step = variables, step
         self.node_id = step.planned.start.node_id or step.planned.node
         self.wanted = merge_hash(self["config"], self["host_config"])
+        if not backup_of(variables):  # the archive's backup must not get an unused remote
+            self.wanted.pop("backup", None)
         derives_key = self["app_access"] != "public" and bool(self["cluster_secret"])
         self.has_keys = derives_key or bool(self["api_keys"]) or KEYS in self["extra_env"]
         self.configuration = node_configuration(
@@ -139,6 +142,7 @@ class NodeFiles:
 
     def unit(self) -> str:
         addresses = dict(entry.split(":")[:2] for entry in self.step.planned.start.entries)
+        backup = node_backup(self.variables)
         return unit(
             TEMPLATE,
             self.variables,
@@ -154,6 +158,8 @@ class NodeFiles:
                 f"--management-port={self['management_port']}",
             ],
             most_seats=max(SIZES),
+            backup_dir=backup and plain_value(backup.folder(self["data_dir"]), "backup.path"),
+            backup_restore=backup and (backup.restore or "auto"),
             stop_timeout=max(self["stop_timeout"], STOP_TIMEOUT),
         )
 

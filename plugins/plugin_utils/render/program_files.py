@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import json
 import tomllib
+from base64 import b64encode
 from collections.abc import Mapping, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Any
 
 from ...module_utils.api.connection import MINTED
-from ...module_utils.api.minting import for_a_host
+from ...module_utils.api.minting import for_a_host, keeper_identity
+from ...module_utils.archive.exchange import IDENTITY
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.installed.written_files import pack
 from ...module_utils.host.notes.maintenance import MARK
@@ -79,6 +81,7 @@ def keeper_files(
         "folder": folder,
         "copy": "" if hidden_copy else copy,
         "jars": jar_folder_of(variables),
+        "data": of("data_dir"),
         "user": of("user"),
         "restore": of("restore") == "auto",
         "versions": of("keeper_versions"),
@@ -98,8 +101,9 @@ def keeper_files(
         AETHER_CLUSTER_SECRET=secret,
         AETHER_STATE_COPY=" ".join(hidden_copy.splitlines()),
         **{MINTED: for_a_host(secret) if secret else ""},
+        **{IDENTITY: b64encode(keeper_identity(secret).encode()).decode() if secret else ""},
     )
-    needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
+    needed = [config["jars"], config["data"], of("install_dir"), folder, program, "/etc/" + service]
     needs_config_dir = any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed)
     unit_text = unit(
         "aether_keeper/templates/keeper.service.j2",

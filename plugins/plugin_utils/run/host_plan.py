@@ -178,4 +178,6 @@ def _confirmation(plan: RegisteredPlan, variables: Variables, cluster: str) -> s
         return str(value_of("aether_remove", variables))
     # The play site forms anew only where nothing runs.
     has_downtime = plan.anew and plan.change != "start"
-    return cluster if has_downtime else ""
+    # restore_state restarts a cluster without applications unasked.
+    is_idle = HostResults(variables.data).brings_saved_data and not plan.before.ran
+    return cluster if has_downtime and not is_idle else ""

@@ -17,7 +17,7 @@ from ...module_utils.cluster.applications.placement import vanished
 from ...module_utils.cluster.members.refusals import ASK_STATUS, found
 from ...module_utils.cluster.report import short
 from ...module_utils.operations.step_log import StepLog
-from ...module_utils.saving.layout import folder_name
+from ...module_utils.saving.layout import OF_ARCHIVE, folder_name
 from ..inventory.cluster import cluster_name
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
@@ -45,7 +45,7 @@ class RunEnd:
     may_restart: bool  # else a member that only a restart helps fails the run
     sets_counts: bool  # and makes them minimums
     keeper_port: int  # 0: no keeper is asked
-    states_pattern: str  # matches the folders of this cluster's saved states
+    saved_patterns: Sequence[str]  # match this cluster's saved states, and the archive of its data
 
     # Once the quorum is checked
     stuck: Sequence[str]  # members that only a restart helps
@@ -87,7 +87,7 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         may_restart=run.is_planned and not HostResults(variables).is_last_restart,
         sets_counts=sets_counts(run, is_dry_run),
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
-        states_pattern=folder_name(cluster_name(variables)) + "-????????T??????Z-*",
+        saved_patterns=[folder_name(cluster_name(variables)) + "-????????T??????Z-*", *OF_ARCHIVE],
         stuck=stuck if run.is_planned else [],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         awaits_routes=run.is_planned and bool(lost_routes),

@@ -75,7 +75,7 @@ class Planner:
             elif finding.code not in self.groups.option("aether_preflight_accept"):
                 yield replace(finding, option=f"aether_preflight_accept={finding.code}")
         yield from self._predictions[0]
-        yield from self.loss.refusals()
+        yield from self.loss.refusals("The playbook upgrade keeps the data, with a downtime.")
 
     @cached_property
     def _applications(self) -> Applications | None:

@@ -13,4 +13,4 @@
   ansible.builtin.include_tasks: change.yml
   when:
     - aether__host is reachable and aether__host is success
-    - (aether__brings_jar and aether__needs_install) or aether__missing_files is truthy or aether__host.lacks_git
+    - aether__installs or aether__missing_files is truthy or aether__host.lacks_git

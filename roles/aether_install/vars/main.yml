@@ -38,6 +38,7 @@ aether__lacks_jar: "{{ aether__brings_jar and aether__sha256 not in aether__host
 aether__lacks_account: "{{ not aether__host.user_exists or aether__shared_paths | length > 0 and aether__needs_group }}"
 aether__lacks_something: "{{ aether__needs_java or aether__lacks_account or aether__lacks_folders or aether__lacks_jar }}"
 aether__needs_install: "{{ aether__lacks_something or aether__host.removable | length > 0 }}"
+aether__installs: "{{ aether__brings_jar and aether__needs_install }}"
 aether__needs_java: "{{ aether__host.java_version < aether_java_version | int }}"
 aether__needs_group: "{{ not (aether__host.group_exists or aether__made_with_user) }}"
 # useradd creates the group, too.

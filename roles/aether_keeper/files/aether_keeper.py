@@ -28,6 +28,7 @@ from aether.cluster.look import Look
 from aether.host.notes.locking import is_locked
 from aether.operations.session import Session
 from aether.saving.keepers import CONNECT_TIMEOUT
+from keeper.archive import Archive
 from keeper.host import Host, log
 from keeper.other_site import OtherSite
 from keeper.report import Server
@@ -50,7 +51,8 @@ class Keeper:
     def __init__(self, config: Any):
         self.host = Host(config)
         self.saved_state = SavedState(self.host)
-        self.other_site = OtherSite(self.host)
+        self.archive = Archive(self.host)
+        self.other_site = OtherSite(self.host, self.archive)
         self._glanced: str | None = None  # what the own node showed when all was well
         self._looked = self._read = float("-inf")
         self._is_locked = False
@@ -60,7 +62,7 @@ class Keeper:
 
         Then systemd starts the keeper again. ``files``: see own_files, from before the start.
         """
-        while own_files(config_path) == files:
+        while own_files(config_path) == files and not self.archive.has_ended:
             try:
                 self.round()
                 self.host.has_trouble = False
@@ -93,6 +95,7 @@ class Keeper:
         self._is_locked = is_locked(self.host.config.lock)
         has_play_ended = was_locked and not self._is_locked  # a restore has waited for that
         if not (has_changed or has_play_ended) and now - self._looked < look_after:
+            self.other_site.send(session.last)
             return True
         self._glanced = None
         look = session.look()
@@ -151,12 +154,13 @@ def main(path: str) -> str | None:
             " another one with aether_keeper_dir." % (config.folder, error)
         )
     try:
-        server = Server(keeper.host)
+        server = Server(keeper.host, keeper.archive)
     except OSError as error:
         return (
             "The keeper cannot listen on port %d of %s: %s. Set aether_keeper_port or"
             " aether_keeper_listen." % (config.port, config.listen, error.strerror)
         )
+    keeper.archive.start()
     threading.Thread(target=server.serve_forever, daemon=True).start()
     log("The state of %s is saved in %s." % (config.cluster, config.folder))
     keeper.run(path, files)

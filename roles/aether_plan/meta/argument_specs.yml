@@ -40,7 +40,8 @@ argument_specs:
         default: false
         description: >-
           Allow a full restart, an upgrade, a switchover or a new forming to lose the contents of
-          entities, streams and durable topics. No backup has them.
+          entities, streams and durable topics that the archives lack. Also allow restore_state to
+          replace them with saved ones.
       aether_allow_overload:
         type: bool
         default: false

@@ -16,6 +16,7 @@ import os
 import signal
 import sys
 import time
+from functools import partial
 from pathlib import Path
 
 from aether.cluster.members import launch_rules as rules
@@ -23,7 +24,8 @@ from aether.cluster.members.ids import name_in
 from aether.cluster.members.launch_rules import Launch, Report, Wait
 from aether.host.installed.copy_logs import read_copy_logs
 from aether.host.installed.key_files import SECRET, with_key_files
-from aether.host.installed.launcher_files import Invitation, LauncherFiles, sockets_of
+from aether.host.installed.launcher_files import Invitation, LauncherFiles, Listed, sockets_of
+from launcher.data import Data
 from launcher.history import History
 from launcher.members import Members
 from launcher.reforming import complete_cluster, reforming
@@ -45,6 +47,7 @@ class Launcher:
         self.files = files
         self.history = history
         self.members = members
+        self.data = Data(history.folder, files.folder.parent / "current/aether-node.jar")
 
     def prepare(self) -> Launch:
         """Wait until the node may start, and note its id as used."""
@@ -55,10 +58,21 @@ class Launcher:
             time.sleep(seconds)
         founders = invitation.founders if is_invited else ()
         launch = self._wait_for_launch(Invitation(invitation.at, founders))
+        self._prepare_data(launch)
         self.history.note_start(launch, is_supervised=bool(founders))
+        self.data.seed.unlink(missing_ok=True)
         role = "a founder with" if launch.founds else "a joiner of"
         say(f"{self.name} starts as {launch.node_id}, {role} {', '.join(launch.voters)}.")
         return launch
+
+    def _prepare_data(self, launch: Launch) -> None:
+        names = sorted({self.name, *map(name_in, launch.voters)})
+        if not launch.founds:
+            generation = self.members.generation(self.files.members(), {*names} - {self.name})
+            if self.data.prepare_joiner(launch.node_id, names, generation):
+                say(f"{self.name} has got the logs of its previous process.")
+        elif count := self.data.prepare_founder(launch.node_id, names):
+            say(f"{self.name} has got {count} partitions from the archive.")
 
     def _wait_for_launch(self, invitation: Invitation) -> Launch:
         began = time.monotonic()
@@ -84,18 +98,34 @@ class Launcher:
         listed = self.files.members()
         reports = self.members.reports(listed)
         if not any(report.voters for report in reports):
-            may_form = self.members.keepers_allow_forming
-            return reforming(self.name, sockets_of(listed), reports, used, lambda: may_form(listed))
+            return self._reform(listed, reports, used)
         is_recent = abs(time.time() - invitation.at) < INVITED_FOR
         launch = rules.joining(self.name, reports, used, is_recent or self.history.has_had_seat)
         self.history.supersede({node_id for report in reports for node_id in report.states})
+        return launch
+
+    def _reform(self, listed: list[Listed], reports: list[Report], used: list[str]) -> Launch:
+        """Return the start of a founder that has got the data. Raises Wait."""
+        may_form = partial(self.members.keepers_allow_forming, listed)
+        launch = reforming(self.name, sockets_of(listed), reports, used, may_form)
+        try:
+            self.members.fetch_seed(listed[0], self.data.seed)
+        except OSError as error:
+            raise Wait(f"it does not get the cluster's data ({error})") from None
         return launch
 
     def watch(self, process: int) -> None:
         """End the node unless it gets a seat in time. A playbook looks after its own founders."""
         node_id = self.history.used_ids()[-1]
         deadline = time.monotonic() + rules.SEAT_WITHIN
-        while not rules.has_seat(node_id, self._reports()):
+        alone_since = time.monotonic()
+        while not rules.has_seat(node_id, reports := self._reports()):
+            if not rules.is_alone(node_id, reports) or self.history.has_founded:
+                alone_since = time.monotonic()
+            if time.monotonic() - alone_since > rules.ALONE_FOR:
+                say(f"The cluster has halted before {node_id} got a seat, so it is ended.")
+                os.kill(process, signal.SIGKILL)
+                return
             if time.monotonic() > deadline and not self.history.is_supervised:
                 say(f"{node_id} has no seat after {rules.SEAT_WITHIN:.0f} s, and is ended.")
                 os.kill(process, signal.SIGKILL)

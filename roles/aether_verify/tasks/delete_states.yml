@@ -6,8 +6,8 @@
 - name: Find the saved states on {{ aether__left_host }}
   ansible.builtin.find:
     paths: "{{ lookup(aether__read, 'aether_keeper_dir', host=aether__left_host, default=aether__usual_dir) }}"
-    patterns: ["{{ aether__run_end.states_pattern }}"]
-    file_type: directory
+    patterns: "{{ aether__run_end.saved_patterns }}"
+    file_type: any
   vars:
     aether__read: pragmatica.aether._variable
     aether__usual_dir: /var/lib/aether-state

@@ -45,6 +45,9 @@ playbooks/form_anew.yml:
     skips:
       - aether__plan.plan.save: true
       - aether__seen.phase: stopping
+  Give the founders the data of the stopped nodes:
+    runs: {aether__failed: false}
+    skips: {aether__failed: true}
   Refuse to stop a cluster that has a majority again:
     accepts: {aether__before_stop.majority: false}
     refuses: {aether__before_stop.majority: true}
@@ -133,6 +136,15 @@ playbooks/full_restart.yml:
       - aether_reboot: null
 
 playbooks/restore_state.yml:
+  Check that the state can be restored, before any node stops:
+    runs: {aether__data.path: /backup/shop-7}
+    skips: {aether__data.path: ''}
+  Show what happens to the data:
+    runs: {aether__data.lines: [The cluster restarts with the saved data.]}
+    skips: {aether__data.lines: []}
+  Restart the cluster with the saved data:
+    runs: {aether__saved_data: /backup/shop-7}
+    skips: {aether__saved_data: ''}
   Look for saved states on the hosts:
     runs:
       - aether_state_path: null

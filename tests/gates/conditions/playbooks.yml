@@ -6,6 +6,9 @@ playbooks/change_members.yml:
   Leave a cluster alone that a switchover has stopped:
     runs: {aether__plan.plan.stays_stopped: true}
     skips: {aether__plan.plan.stays_stopped: false}
+  Give the founders the data of an earlier cluster:
+    runs: {aether__plan.plan.founders: [n1, n2, n3]}
+    skips: {aether__plan.plan.founders: []}
   Stop if another node has failed:
     accepts: {aether__batch_variables: [{aether__has_started: true}]}
     refuses: {aether__batch_variables: [{aether__has_started: true}, {}]}

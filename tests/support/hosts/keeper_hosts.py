@@ -98,6 +98,7 @@ class Hosts:
             "versions": 5,
             "copy": "",
             "jars": str(self.folder / (node + "-jars")),
+            "data": str(self.folder / (node + "-data")),
             "restore": True,
             "jar": str(self.folder / (node + ".jar")),
             "maintenance": str(self.folder / (node + ".maintenance")),
@@ -122,7 +123,7 @@ class Hosts:
             self.restarted(node)
         config = self.config_of(node)
         keeper = self.keepers[node] = self.program.Keeper(config)
-        self.servers[node] = self.program.Server(keeper.host)
+        self.servers[node] = self.program.Server(keeper.host, keeper.archive)
         serve = self.servers[node].serve_forever
         threading.Thread(target=serve, args=(0.02,), daemon=True).start()
 

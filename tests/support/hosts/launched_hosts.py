@@ -28,6 +28,8 @@ from support.hosts.programs import lay_out
 PACKAGES = ("aether", "launcher", "aether_launcher")
 MODULES = {
     "main": "aether_launcher",
+    "data": "launcher.data",
+    "processes": "aether.archive.processes",
     "history": "launcher.history",
     "members": "launcher.members",
     "reforming": "launcher.reforming",
@@ -104,7 +106,7 @@ def simulated_launcher():
     program.main.time = program.reforming.time = program.files.time = program.main.os = MACHINE
     program.main.say = MACHINE.say
     program.members.ask_at_once = lambda ask, others, _seconds: list(map(ask, others))
-    for module in (program.history, program.files):
+    for module in (program.history, program.files, program.processes):
         module.replacing = functools.partial(module.replacing, durable=False)
     return program
 
@@ -126,6 +128,7 @@ class Unit:
         self.has_launcher = False
         self.is_enabled = False
         self.may_form = False  # what its keeper says
+        self.has_seed = True  # whether that keeper hands out the data
         self.journal = []  # of the launcher
         self.starts = []  # the Launch of each process
         self.due = math.inf
@@ -209,6 +212,7 @@ class Unit:
     def _launcher(self):
         members = self.program.members.Members(SECRET, self.folder / "ca.pem")
         members._request = self._request
+        members.fetch_seed = self._fetch_seed
         return self.program.main.Launcher(self.member, self.files, self.history, members)
 
     def _prepare(self, launcher):
@@ -223,6 +227,11 @@ class Unit:
     def _watch(self, launcher):
         launcher.watch(0)
         self._begin(None, math.inf)
+
+    def _fetch_seed(self, first, _target):
+        """The simulated keepers have no data."""
+        if not self.world.unit(urlsplit(first.keeper_url).hostname).has_seed:
+            raise ConnectionRefusedError(first.keeper_url)
 
     def _request(self, url, path, body=None, key=""):
         place = urlsplit(url)

@@ -139,6 +139,7 @@ class Copies:
     partitions: tuple[Partition, ...] = ()
     live: frozenset[str] = frozenset()
     unread: str = ""
+    unused: frozenset[str] = frozenset()  # the streams of keyspaces that no slice uses
 
     @property
     def names(self) -> list[str]:

@@ -17,24 +17,29 @@ UNKNOWN = "any entities, streams and topics, which no member lists"
 
 @dataclass(frozen=True)
 class DataLoss:
-    """What a change loses, as in "the keyspace orders". ``is_allowed``: the user has agreed."""
+    """``names``: what is lost whole, as in "the keyspace orders". ``is_allowed``: the user has
+    agreed. ``risks``: sentences about what is lost in part, or comes twice.
+    """
 
     names: Sequence[str] = ()
     is_allowed: bool = False
+    risks: Sequence[str] = ()
 
-    def refusals(self) -> list[Finding]:
-        """Refuse a loss without the consent."""
-        if self.is_allowed or not self.names:
+    def sentences(self) -> list[str]:
+        lost = f"The new cluster starts without the contents of {', '.join(self.names)}."
+        return [lost, *self.risks] if self.names else list(self.risks)
+
+    def refusals(self, advice: str = "") -> list[Finding]:
+        """Refuse a loss without the consent. ``advice``: a sentence about how to avoid it."""
+        if self.is_allowed or not self.sentences():
             return []
-        problem = (
-            f"The new cluster starts without the contents of {', '.join(self.names)}. No backup"
-            f" has them. To accept that loss, add -e {CONSENT}=true."
-        )
-        return [Finding("data_loss", problem, CONSENT)]
+        sentences = [*self.sentences(), advice, f"To accept that, add -e {CONSENT}=true."]
+        return [Finding("data_loss", " ".join(filter(None, sentences)), CONSENT)]
 
     def plan_lines(self) -> list[str]:
         """Announce the loss."""
-        return [f"This loses the contents of {', '.join(self.names)}."] if self.names else []
+        lost = [f"This loses the contents of {', '.join(self.names)}."] if self.names else []
+        return [*lost, *self.risks]
 
     def closing_lines(self) -> list[str]:
         """Repeat what is gone."""

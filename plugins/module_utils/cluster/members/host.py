@@ -66,6 +66,7 @@ class Settings:
     keeper_port: int = 0
     has_hooks: bool = False
     has_own_backup: bool = False  # the section [backup] is enabled
+    restores_data: bool = True  # a new cluster can get entities, streams and topics
     runs_tasks_first: bool = False  # the user's tasks may change the host before its node starts
     accepted: Sequence[str] = ()  # aether_preflight_accept
     maintenance: str | None = None  # what rolling_reboot does here

@@ -30,6 +30,7 @@ PRESENT = ("Member", "Suspect", "Departing")  # states of a process that is not 
 
 # Seconds
 SEAT_WITHIN = 180.0
+ALONE_FOR = 10.0  # a joiner whose cluster has halted keeps the launchers from forming another
 COPIES_WITHIN = 180.0  # after its seat, a joiner gets its copies
 FIRST_BACKOFF = 10.0
 LONGEST_BACKOFF = 300.0
@@ -138,6 +139,12 @@ def backoff(failures: int) -> float:
 
 def has_seat(node_id: str, reports: Collection[Report]) -> bool:
     return any(node_id in report.voters for report in reports)
+
+
+def is_alone(node_id: str, reports: Collection[Report]) -> bool:
+    """Tell whether this process answers, and none that is in a cluster does."""
+    answers = any(report.id == node_id for report in reports)
+    return answers and not any(report.voters for report in reports)
 
 
 def survives_end_of(node_id: str, reports: Collection[Report]) -> bool:

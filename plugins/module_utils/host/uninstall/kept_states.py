@@ -20,7 +20,7 @@ from pathlib import Path
 from ...basics.checksums import checksum_of
 from ...basics.errors import AetherError
 from ...saving import saved, stored
-from ...saving.layout import CONFIRMED, SET_ASIDE, folder_name
+from ...saving.layout import CONFIRMED, OF_ARCHIVE, SET_ASIDE, folder_name
 from ..installed.ownership import inside
 from ..jars.archive import UnfitJar
 from ..jars.jar_folder import path_of
@@ -37,7 +37,7 @@ def add_states(found: Installation, part: Part, folder: str, cluster: str, remov
     aside, name = "%s/%s" % (folder, SET_ASIDE), folder_name(cluster)
     pattern = name + "-????????T??????Z*"
     states = found.take(part, folder, inside(folder, pattern))
-    notes = found.take(part, folder, inside(folder, *OF_KEEPER))
+    notes = found.take(part, folder, inside(folder, *OF_KEEPER, *OF_ARCHIVE))
     unfinished = found.take(part, folder, inside(folder, FULL_RESTART))
     part.files[:0] = notes
     of_jobs = found.take(part, folder, inside(folder, OF_JOBS))

@@ -10,13 +10,14 @@ No request shows that a copy is damaged. It follows its owner at first, and then
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 from weakref import WeakKeyDictionary, proxy
 
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.reading import COUNT, FLAG, LARGEST, MOST_NODES, WHOLE, Fields, Form, below, read
+from ...archive.declarations import KEYSPACE, SYSTEM
 from ...cluster.data.copies import (
     AT_RISK,
     BEHIND,
@@ -36,7 +37,7 @@ from .copy_proofs import CopyProofs
 STREAMS = "/api/v1/streams"
 DECLARED = "/api/v1/streams/hydration"
 OWNERS = "/api/v1/ownership/stream"
-SYSTEM = "system:"
+KEYSPACES = "/api/v1/entity/keyspaces"
 ON_EVERY_MEMBER = "system:cluster-events:1.0.0"
 OFFSET = Form("an offset", int, lambda value: -1 <= value <= LARGEST)
 MOST_PARTITIONS = 20_000
@@ -79,11 +80,26 @@ def read_copies(session: Session, look: Look) -> Copies:
         owners = _ask_reliable(session, look, _read_owners) if declared else {}
     except EndpointTrouble as error:
         return Copies(unread=error.trouble.text)
-    places = [(stream, n) for stream, count in sorted(declared.items()) for n in range(count)]
+    unused = _unused_keyspaces(session, look, declared, owners)
+    places = [
+        (s, n) for s, count in sorted(declared.items()) for n in range(count) if s not in unused
+    ]
     reader = _PartitionReader(session, Seats(look), owners)
     if places and not reader.live:
         return Copies(unread="the members have no leader.")
-    return Copies(reader.read_all(places), frozenset(reader.live.values()))
+    return Copies(reader.read_all(places), frozenset(reader.live.values()), unused=unused)
+
+
+def _unused_keyspaces(
+    session: Session, look: Look, declared: Iterable[str], owners: Iterable[str]
+) -> frozenset[str]:
+    """Find the keyspaces from an archive that no slice uses. They get no owner until one does."""
+    owned = {identity.rpartition(":")[0] for identity in owners}
+    unowned = {stream for stream in declared if stream.startswith(KEYSPACE)} - owned
+    try:
+        return frozenset(unowned.difference(unowned and _ask_reliable(session, look, _read_used)))
+    except EndpointTrouble:
+        return frozenset()
 
 
 def _ask_reliable(session: Session, look: Look, question: Callable[..., dict]) -> dict:
@@ -108,6 +124,12 @@ def _read_declared(client: Client, endpoint: Endpoint) -> dict[str, int]:
     if sum(declared.values()) > MOST_PARTITIONS:
         raise answer.unfit(f"a list of at most {MOST_PARTITIONS} partitions", "streams")
     return declared
+
+
+def _read_used(client: Client, endpoint: Endpoint) -> dict[str, int]:
+    """Return stream -> its number of partitions, for the keyspaces that a running slice has."""
+    entries = read(client, endpoint, KEYSPACES).objects("keyspaces", MOST_PARTITIONS)
+    return {KEYSPACE + entry.text("keyspace"): entry.count("partitionCount") for entry in entries}
 
 
 def _read_owners(client: Client, endpoint: Endpoint) -> dict[str, str]:

@@ -33,7 +33,6 @@ from aether.operations.state import state
 from aether.saving import saved
 from aether.saving.keepers import ask_keepers
 from aether.saving.lineage import address_of
-from aether.saving.saved_data import saved_data_names
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
 
@@ -147,16 +146,15 @@ class Host:
         )
 
     def may_form(self) -> bool:
-        """Whether the launchers may form a new cluster without a person, as far as this host knows.
-
-        That loses entities, streams and durable topics, so the saved applications must have none.
-        """
-        files = LauncherFiles(os.path.dirname(self.config.maintenance))
-        is_wanted = self.config.restore and not (self.standby().is_stopped or files.is_held())
-        if not (self.is_halted and is_wanted) or is_locked(self.config.lock):
+        """Whether this host lets the launchers form a new cluster. seed.py judges the data."""
+        is_stopped = self.standby().is_stopped or self.launcher.is_held()
+        if is_stopped or not (self.is_halted and self.config.restore):
             return False
-        state = self.shelf.copy
-        return state is not None and not saved_data_names(state)
+        return self.shelf.copy is not None and not is_locked(self.config.lock)
+
+    @property
+    def launcher(self) -> LauncherFiles:
+        return LauncherFiles(os.path.dirname(self.config.maintenance))
 
     def restore(self, path: str) -> None:
         """Send what the cluster lacks of a saved state, also while a member is starting."""

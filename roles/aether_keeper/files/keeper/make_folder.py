@@ -12,10 +12,12 @@ OWNED is a folder that systemd has already given to the keeper's user. Standard 
 from __future__ import annotations
 
 import os
+import re
 import sys
 
 # What may be in a folder in which no keeper has saved a state yet.
 HARMLESS = {"balancers.json", "full-restart", "lost+found", "of-jobs", "uninstalled"}
+OF_ARCHIVE = re.compile(r"archive(-previous)?\.sqlite(-wal|-shm)?|archive-seed-.*")
 MARK = "confirmed.json"  # each keeper writes it
 
 
@@ -23,7 +25,7 @@ def make(folder: str, owned: str) -> None:
     """Give the folder to the owner of ``owned``. Raises OSError and ValueError."""
     os.umask(0o022)  # the keeper must get through the folders above
     os.makedirs(folder, exist_ok=True)
-    present = set(os.listdir(folder))
+    present = {name for name in os.listdir(folder) if not OF_ARCHIVE.fullmatch(name)}
     if MARK not in present and present - HARMLESS:
         raise ValueError(
             "%s has files of something else. Give the keeper a folder of its own"

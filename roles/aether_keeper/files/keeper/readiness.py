@@ -23,11 +23,13 @@ from aether.operations.members.step.serving import (
 from aether.operations.session import Session
 from aether.saving.versions import Keepers
 
+from .data_watch import DataWatch
 from .host import RENEWAL, Host
 
 CACHED_FOR = 0.5  # seconds; many balancers may ask
 HANGS_AFTER = 10.0  # seconds; a peak of load slows down all members at once
 RESTORING = "the state is being restored, and not all slices run yet"
+LOADING = "the data is being restored, and not all partitions are served yet"
 
 
 class Readiness:
@@ -37,6 +39,7 @@ class Readiness:
         self._host, self._lock, self._hanging = host, threading.Lock(), Lasting()
         self._session: Session | None = None
         self._routes = RouteCheck()
+        self._data = DataWatch(host)
         self._opened = self._asked = float("-inf")
         self._why = self._run = ""
 
@@ -64,7 +67,8 @@ class Readiness:
                 if previous:
                     previous.client.close()
             why = why_not_serving(self._session, self._host.me, routes=self._routes)
-            return why or (RESTORING if self._awaits_restore(self._session, run) else "")
+            why = why or (RESTORING if self._awaits_restore(self._session, run) else "")
+            return why or (LOADING if self._data.is_loading(self._session, run) else "")
         except AetherError:  # the keeper's own trouble, which its loop reports
             self._opened = float("-inf")
             return "" if run else "the node is not running"

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import socket
 from dataclasses import asdict
 from http.server import BaseHTTPRequestHandler
 from typing import Any
@@ -17,18 +18,20 @@ from aether.basics.release import RC4
 from aether.host.notes.locking import is_locked
 from aether.host.system.cgroups import cpu_limit
 
+from .archive import Archive
 from .bounded_server import BoundedServer
 from .host import Host
 from .listener import listen
 from .readers import is_admitted, is_local
 from .readiness import Readiness
 
+TLS_HANDSHAKE = b"\x16"
 FOR_STRANGERS = (
     "The health check is GET /ready. Only hosts that may use the management port get more."
 )
 
 
-def report(host: Host) -> dict[str, Any]:
+def report(host: Host, archive: Archive) -> dict[str, Any]:
     """The other keepers, the plays and the exporter read this (saving/versions.py)."""
     found = host.shelf.report(host.run_of_node())
     lock = read_json(host.config.lock) if is_locked(host.config.lock) else {}
@@ -41,7 +44,8 @@ def report(host: Host) -> dict[str, Any]:
         "generation": RC4,  # the exporter of collection 0.15.0 counts restarts only with this
         "confirmed_seconds_ago": found.confirmed,
         "holds_back_counts": found.holds_back_counts,
-        "may_form": host.may_form(),  # the launchers ask this
+        "may_form": host.may_form() and not archive.seed.is_awaited,  # the launchers ask this
+        "archive": archive.own.summary(),
         "trouble": host.has_trouble,
         "cannot_copy": host.cannot_copy,
         # With these, the exporter follows a change of members.
@@ -53,10 +57,19 @@ def report(host: Host) -> dict[str, Any]:
 
 
 class Server(BoundedServer):
-    def __init__(self, host: Host):
+    def __init__(self, host: Host, archive: Archive):
         super().__init__(listen(host.config.listen, host.config.port), Handler)
         self.host = host
+        self.archive = archive
         self.readiness = Readiness(host)
+
+    def finish_request(self, request: Any, client_address: Any) -> None:
+        """A connection that begins with TLS asks for the archive."""
+        request.settimeout(Handler.timeout)
+        if request.recv(1, socket.MSG_PEEK) == TLS_HANDSHAKE:
+            self.archive.serve(request.dup(), client_address, self)
+        else:
+            super().finish_request(request, client_address)
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -73,7 +86,7 @@ class Handler(BaseHTTPRequestHandler):
         elif path == "/balancers":
             self._answer(200, {"balancers": [asdict(each) for each in host.checks.balancers()]})
         elif not path:
-            self._answer(200, report(host))
+            self._answer(200, report(host, self.server.archive))
         else:
             self._answer(404, {"error": "Unknown path. The health check is GET /ready."})
 

@@ -75,5 +75,5 @@ class History:
         self._write(LAUNCHES, json.dumps(noted))
 
     def _write(self, name: str, text: str) -> None:
-        with replacing(self.folder / name) as file:
+        with replacing(self.folder / name, 0o640) as file:
             file.write(text.encode())

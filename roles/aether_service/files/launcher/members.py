@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import ssl
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
@@ -16,9 +16,10 @@ from pathlib import Path
 from typing import Any
 from weakref import WeakSet
 
-from aether.api.admin_key import admin_key
+from aether.api.admin_key import admin_key, archive_key
 from aether.api.exchange import NoResponse, Outgoing
 from aether.api.standard_http import StandardConnections
+from aether.archive.exchange import CERTIFICATE_FILE, ArchiveClient
 from aether.cluster.members.launch_rules import Report
 from aether.host.installed.launcher_files import Listed
 from aether.host.system.threads import ask_at_once
@@ -31,6 +32,7 @@ NO_ANSWER = (OSError, NoResponse, ValueError, LookupError, TypeError, AttributeE
 class Members:
     def __init__(self, secret: str, authority: Path):
         self._key = admin_key(secret)
+        self._archive_key = archive_key(secret)
         self._authority = authority
         self._urls: dict[str, str] = {}  # where each process has answered
         self._connections: dict[str, StandardConnections] = {}
@@ -49,6 +51,24 @@ class Members:
     def ask(self, node_id: str, path: str, body: object = None) -> Any:
         """Send a request to a process that has answered before. Raises one of NO_ANSWER."""
         return self._request(self._urls[node_id], path, body, self._key)
+
+    def generation(self, listed: Sequence[Listed], names: Collection[str]) -> int | None:
+        """Ask the keepers of these members which cluster they archive. None if none tells it."""
+        keepers = [member for member in listed if member.name in names]
+        answers = ask_at_once(self._generation, keepers, 2 * TIMEOUT)
+        return max((answer for answer in answers if answer is not None), default=None)
+
+    def fetch_seed(self, first: Listed, target: Path) -> None:
+        """Get the data of the new cluster from the first member's keeper. Raises OSError."""
+        certificate = self._authority.with_name(CERTIFICATE_FILE).read_text(encoding="ascii")
+        target.parent.mkdir(exist_ok=True)
+        ArchiveClient(certificate, self._archive_key).fetch_seed(first.keeper_url, target)
+
+    def _generation(self, member: Listed) -> int | None:
+        try:
+            return int(self._request(member.keeper_url, "/")["archive"]["generation"])
+        except NO_ANSWER:
+            return None
 
     def _allows_forming(self, member: Listed) -> bool:
         try:

@@ -7,7 +7,7 @@
 import zipfile
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.saved_data import (
-    jar_data_names,
+    names_in_jars,
 )
 
 RESOURCES = """
@@ -34,14 +34,26 @@ def jar_with(path, name, content):
 def test_keyspaces_streams_and_durable_topics_are_data(tmp_path):
     jar = jar_with(tmp_path / "a.jar", "META-INF/resources.toml", RESOURCES)
     expected = ["the keyspace orders", "the stream events", "the topic letters"]
-    assert jar_data_names({"g:a:1": jar}) == expected
+    assert names_in_jars({"g:a:1": jar}, is_archived=False) == expected
 
 
 def test_a_slice_without_resources_has_none(tmp_path):
-    assert jar_data_names({"g:a:1": jar_with(tmp_path / "a.jar", "A.class", "")}) == []
+    jars = {"g:a:1": jar_with(tmp_path / "a.jar", "A.class", "")}
+    assert names_in_jars(jars, is_archived=False) == []
 
 
 def test_a_slice_that_cannot_be_read_may_have_any(tmp_path):
     broken = jar_with(tmp_path / "a.jar", "META-INF/resources.toml", "[")
     jars = {"g:a:1": broken, "g:b:1": None, "g:c:1": tmp_path / "missing.jar"}
-    assert jar_data_names(jars) == [f"any data of {artifact}" for artifact in jars]
+    assert names_in_jars(jars, is_archived=False) == [f"any data of {each}" for each in jars]
+
+
+def test_only_content_stores_and_shared_idempotency_records_are_never_archived(tmp_path):
+    stores = '[idempotency.pay]\nstore_name = "payments"\nmode = "DISTRIBUTED"\n'
+    stores += '[idempotency.own]\nstore_name = "own"\nmode = "LOCAL"\n'
+    jar = jar_with(tmp_path / "a.jar", "META-INF/resources.toml", RESOURCES + stores)
+    with zipfile.ZipFile(jar, "a") as file:
+        manifest = "resource.0.config=pictures\nresource.0.type=ContentStore\n"
+        file.writestr("META-INF/slice/A.manifest", manifest)
+    names = names_in_jars({"g:a:1": jar, "g:b:1": None}, is_archived=True)
+    assert names == ["the content store pictures", "the idempotency store payments"]

@@ -154,7 +154,7 @@ def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monke
         monkeypatch.setattr(keeper, "round", run)
         monkeypatch.setattr("aether_keeper.own_files", lambda _path: files)
         keeper.run("", [])
-        return report(keeper.host)["trouble"]
+        return report(keeper.host, keeper.archive)["trouble"]
 
     from keeper.report import report
 

@@ -23,6 +23,6 @@ def program(tmp_path_factory):
 def test_it_listens_on_ipv4_and_ipv6(address):
     from keeper.report import Server
 
-    with Server(SimpleNamespace(config=SimpleNamespace(listen="0.0.0.0", port=0))) as server:
+    with Server(SimpleNamespace(config=SimpleNamespace(listen="0.0.0.0", port=0)), None) as server:
         port = server.socket.getsockname()[1]
         socket.create_connection((address, port), timeout=2).close()

@@ -18,6 +18,7 @@ LEADS, FOLLOWS = SimpleNamespace(leader="n1"), SimpleNamespace(leader="n2")
 
 @pytest.fixture
 def site(tmp_path):
+    from aether.archive.index import Index
     from keeper.other_site import OtherSite
 
     for name in ("site", "other", "shop-1"):
@@ -25,7 +26,8 @@ def site(tmp_path):
     newest = SimpleNamespace(path=str(tmp_path / "shop-1"))
     shelf = SimpleNamespace(copy=newest, folder=str(tmp_path))
     config = SimpleNamespace(copy=str(tmp_path / "site"))
-    return OtherSite(SimpleNamespace(me="n1", config=config, shelf=shelf))
+    archive = SimpleNamespace(own=SimpleNamespace(index=Index()))
+    return OtherSite(SimpleNamespace(me="n1", config=config, shelf=shelf), archive)
 
 
 def send(site, look=LEADS):
@@ -80,5 +82,6 @@ def test_a_keeper_does_nothing_for_another_release(program, tmp_path, shown_by, 
     trouble = Trouble("release", f"It runs Aether {version}.")
     own = View("http://n1", "n1", trouble=Trouble("down", "") if shown_by == "jar" else trouble)
     config = SimpleNamespace(member="n1", folder=str(tmp_path), cluster="shop", versions=5, jar=jar)
+    vars(config).update(data=str(tmp_path), options={"endpoints": [], "members": []}, port=8095)
     with pytest.raises(program.AetherError, match=f"{version}.*leaves it alone"):
         program.Keeper(config).tend(None, Look(("n1",), (own,)), True)

@@ -17,7 +17,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.l
 pytestmark = pytest.mark.usefixtures("program")
 
 STATELESS = SimpleNamespace(jars={}, missing_jars=[])
-WITH_UNKNOWN_DATA = SimpleNamespace(jars={}, missing_jars=["org.example:cart:1.0.0"])
 
 
 def may_form(folder, is_halted=True, restore=True, is_stopped=False, saved=STATELESS):
@@ -28,6 +27,7 @@ def may_form(folder, is_halted=True, restore=True, is_stopped=False, saved=STATE
         config=SimpleNamespace(restore=restore, **paths),
         standby=lambda: SimpleNamespace(is_stopped=is_stopped),
         is_halted=is_halted,
+        launcher=LauncherFiles(str(folder)),
         shelf=SimpleNamespace(copy=saved),
     )
     return Host.may_form(host)
@@ -40,10 +40,9 @@ def may_form(folder, is_halted=True, restore=True, is_stopped=False, saved=STATE
         {"restore": False},
         {"is_stopped": True},
         {"saved": None},
-        {"saved": WITH_UNKNOWN_DATA},
     ],
 )
-def test_only_a_halted_cluster_without_data_forms_by_itself(tmp_path, obstacle):
+def test_only_a_halted_cluster_with_a_saved_state_forms_by_itself(tmp_path, obstacle):
     assert may_form(tmp_path)
     assert not may_form(tmp_path, **obstacle)
 

@@ -43,10 +43,10 @@ def status_for(rules_file, monkeypatch):
     """Ask a keeper that takes the connection for one from the given address."""
     from keeper import report
 
-    monkeypatch.setattr(report, "report", lambda _host: {})
+    monkeypatch.setattr(report, "report", lambda _host, _archive: {})
     config = SimpleNamespace(listen="127.0.0.1", port=0, service="aether")
     checks = SimpleNamespace(balancers=list, note=lambda *_check, passed: None)
-    with report.Server(SimpleNamespace(config=config, checks=checks)) as server:
+    with report.Server(SimpleNamespace(config=config, checks=checks), None) as server:
         server.readiness = SimpleNamespace(why_not=str)
         threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
 

@@ -165,6 +165,19 @@ def test_a_joiner_without_a_seat_is_ended_and_waits_longer_each_time(formed, rul
 
 
 @pytest.mark.lengthy
+def test_a_joiner_whose_cluster_halts_is_ended_soon(formed, rules):
+    site = formed(never_swaps=True, keeps_surplus=True)
+    world = site.world
+    site.crash("n3")
+    world.until(lambda: "n3" in world.running)
+    world.advance(2 * rules.ALONE_FOR)
+    site.crash("n1")
+    site.crash("n2")
+    assert "n3" in world.running
+    world.until(lambda: "n3" not in world.running, rules.ALONE_FOR + 10)
+
+
+@pytest.mark.lengthy
 def test_a_playbook_ends_the_wait(formed):
     site = formed()
     site.world.unit("n3").config = "this is no TOML\n"
@@ -309,3 +322,12 @@ def test_it_follows_a_plain_port_that_has_turned_into_https(launcher, tmp_path, 
     reports = members.reports([launcher.files.Listed("n1", "", url, url)])
     server.shutdown()
     assert [report.id for report in reports] == heard
+
+
+def test_no_founder_starts_without_the_data(formed):
+    site = formed(3)
+    site.world.unit("n1").has_seed = False
+    cut_power(site, site.names)
+    site.world.advance(30)
+    assert not site.world.running
+    assert "does not get the cluster's data" in site.world.unit("n1").journal[-1]

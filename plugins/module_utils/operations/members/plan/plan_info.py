@@ -38,7 +38,7 @@ from .client_effects import changes_for_clients, effect_on_clients
 from .compared_plan import drift
 from .hosts import left_out_by_limit, observed, wanted
 from .later_refusals import refused_later
-from .lost_data import data_lost_by
+from .lost_data import plan_data
 from .old_nodes import after_its_stop, its_stop
 from .ordering import find_order, in_order
 from .other_releases import (
@@ -98,7 +98,7 @@ def run(params: Options, session: Session) -> Data:
         steps = after_its_stop(steps)
 
     drifted = drift(session, look, want, hosts, steps, order.anew)
-    loss = data_lost_by(session, look, order, hosts, params["allow_data_loss"])
+    of_data = plan_data(session, look, order, hosts, params["allow_data_loss"])
     refusals = [
         *other_releases(hosts, steps),
         *unreadable_backups(hosts, steps),
@@ -108,7 +108,7 @@ def run(params: Options, session: Session) -> Data:
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps, look),
         *standby_refusals(hosts, steps),
-        *loss.refusals(),
+        *of_data.refusals(),
         *(() if order.anew else refused_later(session, steps, hosts, want.remove)),
     ]
     warnings = [*later_releases(hosts, steps), *counts.ruled.warnings]
@@ -130,10 +130,10 @@ def run(params: Options, session: Session) -> Data:
         order,
         steps=() if refusals else steps,
         refusals=tuple(refusals),
-        notes=(*loss.plan_lines(), *changes, *standby_notes(hosts), *drifted.copies, *remaining),
+        notes=(*of_data.lines(), *changes, *standby_notes(hosts), *drifted.copies, *remaining),
         story=order.story or (("No member changes.",) if has_only_drift else ()),
     )
-    lost = [] if session.check_mode else loss.closing_lines()
+    lost = [] if session.check_mode else of_data.loss.closing_lines()
     data = {
         **_as_data(session, want, plan, scaled, hosts, ordered.began),
         "remaining": [*remaining, *lost],
@@ -204,6 +204,8 @@ def _as_data(
         "members": [name for name in look.ids if name not in want.remove],
         "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],
         "everyone": [host.host for host in hosts if host.is_reached],
+        "reached": [host.id for host in hosts if host.is_reached],
+        "founders": [step.node for step in plan.steps if step.action == "form"],
         "baseline": list(look.with_state),
         "left_down": [name for name in limited if name in down],
         "stays_down": [name for name in down if name not in changed and name not in limited],
