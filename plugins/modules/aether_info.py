@@ -213,6 +213,19 @@ keepers:
   returned: always, empty without O(keeper_port)
   type: dict
   sample: {n1: {number: 12, at: "2026-12-17T18:20:16Z", current: true}}
+archives:
+  description:
+    - For each member whose keeper has one, the archive of entities, streams and topics on its host.
+    - C(generation), and the numbers of C(partitions), C(entities), C(records) of streams and topics, and C(bytes).
+      With more than three members, a host has only some of the partitions.
+    - C(behind_seconds), the time since the archive last had everything that its node has written.
+    - C(trouble), a sentence if something is wrong, and C(needs_restart), whether the node must restart before its data can be archived.
+    - C(refusal), why a halted cluster does not form by itself. Only the first member has it.
+  returned: always, empty without O(keeper_port)
+  type: dict
+  version_added: 0.17.0
+  sample:
+    n1: {generation: 1, partitions: 8, entities: 1167, records: 40, bytes: 2097152, behind_seconds: 0.4, trouble: "", needs_restart: false, refusal: ""}
 slices:
   description: For each node the artifacts of its active slice instances.
   returned: always

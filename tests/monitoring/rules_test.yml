@@ -61,6 +61,19 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 6m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 11m, exp_samples: [{labels: '{}', value: 2}]}
 
+  - name: One archive stands still, one has a full disk for a while, and one is behind only briefly
+    interval: 15s
+    input_series:
+      - {series: 'aether_cluster_quorum{cluster="shop"}', values: '1+0x60'}
+      - {series: 'aether_archive_behind_seconds{cluster="shop",node="n1"}', values: '0+15x60'}
+      - {series: 'aether_archive_trouble{cluster="shop",node="n2"}', values: '1+0x23 0+0x36'}
+      - {series: 'aether_archive_behind_seconds{cluster="shop",node="n3"}', values: '0+15x10 1+0x49'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherArchiveStalled",alertstate="firing"})', eval_time: 2m55s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherArchiveStalled",alertstate="firing"})', eval_time: 4m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherArchiveStalled",alertstate="firing"})', eval_time: 5m, exp_samples: [{labels: '{}', value: 2}]}
+      - {expr: 'count(ALERTS{alertname="AetherArchiveStalled",alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: A host reboots, and later the cluster halts
     interval: 15s
     input_series:

@@ -83,6 +83,9 @@ REMEDIES = {
     "copy_missing": Remedy(SITE),
     "copy_damaged": Remedy(SITE),
     "copies_unread": BY_HAND,
+    "archive_trouble": BY_HAND,
+    "archive_behind": BY_HAND,
+    "not_archived": Remedy(RESTART),
     # Slices
     "removed": Remedy(APPLY),
     "removed_but_saved": Remedy("restore_state"),

@@ -13,3 +13,14 @@ SAVED = {
     "digest": "a",
     "confirmed_seconds_ago": 3,
 }
+ARCHIVE = {
+    "generation": 1,
+    "partitions": 8,
+    "entities": 1167,
+    "records": 40,
+    "bytes": 2_000_000,
+    "behind_seconds": 0.4,
+    "trouble": "",
+    "needs_restart": False,
+    "refusal": "",
+}

@@ -20,10 +20,11 @@ from ...cluster.look import Look
 from ...cluster.remedies import command_for, play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...saving.keepers import Report
+from .archives import of_archives, with_refusal
 
 NO_REMEDY = "No playbook fixes this."
 # These pass by themselves, bring their own command, or the next finding's playbook continues.
-NO_DEAD_END = ("moving", "left_behind", "masked")
+NO_DEAD_END = ("moving", "left_behind", "masked", "archive_trouble")
 PASSES = "Aether usually corrects this by itself within five minutes. Run status again then."
 GIVEN_UP = "If it stays so, the journals in a support bundle say why."
 NO_KEEPER = (
@@ -89,7 +90,7 @@ def needs_attention(
         for entry in members
     ]
     if not look.holds("majority"):  # until it is back, no member may restart
-        return list(members)
+        return with_refusal(members, keepers or {})
     of_saving = [] if keepers is None else of_keepers(keepers, look)
     return [*(members or slices), *of_certificates(certificates), *of_saving]
 
@@ -107,6 +108,7 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[Finding]:
         *of_nodes("no_keeper", absent, NO_KEEPER),
         *of_nodes(code, behind, text),
         *of_nodes("not_copied", not_copying, NOT_COPIED),
+        *of_archives(reports),
     ]
 
 

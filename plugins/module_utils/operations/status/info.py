@@ -9,6 +9,7 @@ It fails only if a condition of ``wait_for`` is not met in time.
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import Any
 
 from ...api.node_release import of_node
@@ -29,6 +30,7 @@ from ..members.quorum_check import holds
 from ..session import Session, common_result
 from ..via_leader import failing_with
 from .application_check import check_application, refuse_wrong_request
+from .archives import archive_lines, archives_in
 from .attention import attention_lines, route_lines
 from .compared_hosts import guest_lines, not_compared
 from .document import SUBSETS, gather
@@ -121,7 +123,9 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         *([] if is_stopped else status_table(look)),
         *filter(None, [examined.standby.sentence()]),
         *([VERSION_LINE % release] if release else []),
-        *filter(None, [sentence(keepers), certificate_line(examined.certificates)]),
+        *filter(None, [sentence(keepers)]),
+        *archive_lines(keepers),
+        *filter(None, [certificate_line(examined.certificates)]),
         *([] if is_stopped else examined.application.lines()),
         *route_lines(examined.routing),
         *(not_compared(examined.hosts, bool(session.disks)) if params["compare"] else []),
@@ -148,6 +152,7 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
         release=release,
         node_ids={view.id: node_id(view) for view in look.answering},
         keepers=saved,
+        archives={member: asdict(archive) for member, archive in archives_in(keepers).items()},
         slices=slices_per_node(look),
         slice_table=slice_table(look),
         imbalance=imbalance(look)[1],

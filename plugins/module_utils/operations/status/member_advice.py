@@ -20,8 +20,8 @@ from .attention import flagged, of_nodes
 
 ANEW = "site bootstraps the cluster, and restores the saved state."
 HALTED = (
-    "The cluster has halted: no node runs. It lost its majority, or its power. It forms again by"
-    " itself only if all hosts are up, and no application keeps data in the nodes. Otherwise "
+    "The cluster has halted: no node runs. It lost its majority, or its power. With keepers, it"
+    " normally forms again by itself, with its data, once all hosts are up. Otherwise "
 ) + ANEW
 FORMING = "The cluster waits to form, and needs every member for that. Waiting: %s."
 STUCK = "The cluster has not formed, because its nodes do not become ready: %s. site restarts them."

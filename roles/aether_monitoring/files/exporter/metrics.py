@@ -31,6 +31,13 @@ BY_LABELS = {
         "aether_keeper_up": "1: the keeper on its host answers",
         "aether_state_saved_timestamp_seconds": "Date of the newest saved state on its host",
         "aether_state_confirmed_timestamp_seconds": "When the cluster last showed it",
+        "aether_archive_partitions": "Partitions in the archive on its host",
+        "aether_archive_entities": "Entities in that archive",
+        "aether_archive_records": "Records of streams and topics in that archive",
+        "aether_archive_bytes": "Size of that archive",
+        "aether_archive_behind_seconds": "Time since that archive last had all that the node wrote",
+        "aether_archive_trouble": "1: that archive has a problem, such as a full disk",
+        "aether_archive_needs_restart": "1: the node must restart before its data is archived",
     },
     "node kind": {
         "aether_member_trouble": "1 for the reason why a member cannot be asked, such as hanging",

@@ -18,6 +18,7 @@ from aether.cluster.applications.failures import Event, removed_by_product
 from aether.cluster.applications.routes import Routing
 from aether.cluster.look import Look
 from aether.cluster.operator_warnings import OperatorWarning, open_warnings
+from aether.saving.archive_report import ArchiveReport
 from aether.saving.keepers import Report
 
 Sample = tuple[Any, ...]
@@ -117,3 +118,15 @@ def of_keepers(nodes: Sequence[str], reports: Mapping[str, Report]) -> Iterator[
             yield "aether_state_confirmed_timestamp_seconds", confirmed, node
         elif report and report.trouble:  # it has never saved anything
             yield "aether_state_confirmed_timestamp_seconds", 0, node
+        if report and report.archive:
+            yield from _of_archive(node, report.archive)
+
+
+def _of_archive(node: str, archive: ArchiveReport) -> Iterator[Sample]:
+    yield "aether_archive_partitions", archive.partitions, node
+    yield "aether_archive_entities", archive.entities, node
+    yield "aether_archive_records", archive.records, node
+    yield "aether_archive_bytes", archive.bytes, node
+    yield "aether_archive_behind_seconds", archive.behind_seconds, node
+    yield "aether_archive_trouble", bool(archive.trouble), node
+    yield "aether_archive_needs_restart", archive.needs_restart, node

@@ -357,6 +357,21 @@ def test_silent_keeper_of_a_running_member_is_reported(check, locked):
     check(polls, ["AetherStateNotSaved"])
 
 
+@pytest.mark.parametrize(("locked", "alerts"), [(0, ["AetherArchiveStalled"]), (1, [])])
+def test_a_node_that_is_not_archived_is_reported_unless_a_playbook_runs(check, locked, alerts):
+    polls = Polls()
+    polls.add(20, n3={"aether_archive_needs_restart": 1}, cluster={"aether_cluster_locked": locked})
+    check(polls, alerts)
+
+
+def test_the_cause_of_a_stalled_archive_may_change_without_a_new_alert(check):
+    polls = Polls()
+    polls.add(8, n3={"aether_archive_behind_seconds": 90, "aether_archive_trouble": 0})
+    polls.add(8, n3={"aether_archive_behind_seconds": 1, "aether_archive_trouble": 1})
+    polls.add(2, n3={"aether_archive_behind_seconds": 1, "aether_archive_trouble": 0})
+    check(polls, ["AetherArchiveStalled"], ended=True)
+
+
 WITHOUT_A_MEMBER = {"aether_cluster_data_whole": 0}
 CHANGING = {**WITHOUT_A_MEMBER, "aether_cluster_locked": 1}
 

@@ -34,7 +34,7 @@ from support.hosts.scraping import (
 )
 from support.hosts.watching import lay_out
 from support.hosts.watching_shop import CART, Shop, shop
-from support.plays.status_results import SAVED
+from support.plays.status_results import ARCHIVE, SAVED
 
 pytestmark = pytest.mark.lengthy
 
@@ -97,6 +97,13 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_keeper_up",
         "aether_state_saved_timestamp_seconds",
         "aether_state_confirmed_timestamp_seconds",
+        "aether_archive_partitions",
+        "aether_archive_entities",
+        "aether_archive_records",
+        "aether_archive_bytes",
+        "aether_archive_behind_seconds",
+        "aether_archive_trouble",
+        "aether_archive_needs_restart",
         "aether_member_trouble",
         "aether_certificate_left_seconds",
         "aether_certificate_renewal",
@@ -124,6 +131,24 @@ def test_the_age_of_the_saved_state_is_told(exporter, three):
     assert numbers("aether_state_saved_timestamp_seconds", node="n2") == 1797531616
     assert 50 < time.time() - numbers("aether_state_confirmed_timestamp_seconds", node="n2") < 90
     assert status["table"][-1] == "Saved state: version 7 of 2026-12-17T18:20:16Z, on n1, n2, n3."
+    assert status["archives"] == {}
+    assert not [name for name in numbers.names() if name.startswith("aether_archive_")]
+
+
+def test_the_archive_is_told(exporter, three):
+    archive = {**ARCHIVE, "behind_seconds": 75.5, "trouble": "The disk\x1b is full."}
+    with answering_server({**SAVED, "archive": archive}) as keepers:
+        numbers = scrape(exporter, watch(exporter, three, keeper_port=keepers.server_port))
+        status = run(info, three, keeper_port=keepers.server_port)
+    for name in ("partitions", "entities", "records", "bytes", "behind_seconds", "needs_restart"):
+        assert numbers(f"aether_archive_{name}", node="n2") == archive[name]
+        assert status["archives"]["n2"][name] == archive[name]
+    assert numbers.of_nodes("aether_archive_trouble") == ALL_UP
+    line = (
+        "Archive: 1,167 entities and 40 records (2 MB) on each of n1, n2, n3, at most 76 s behind."
+    )
+    assert line in status["table"]
+    assert "is full." in str(status["attention"]) and "\x1b" not in "".join(status["table"])
 
 
 def test_a_lost_consumer_is_exported_until_an_instance_starts(exporter, tmp_path):

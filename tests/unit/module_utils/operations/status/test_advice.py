@@ -48,8 +48,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from support.clusters.rc4_members import CART, SHOP
 from support.files.slice_jars import slice_jar
 from support.hosts.compared_hosts import OLDER, TOML, UNIT, drop_in
-from support.plays.advice_cases import Applications, Cases
-from support.plays.status_results import SAVED
+from support.plays.advice_cases import Applications, Cases, Nodes
+from support.plays.status_results import ARCHIVE, SAVED
 
 ROOT = Path(__file__).resolve().parents[5]
 SITE = "pragmatica.aether.site"
@@ -637,6 +637,27 @@ def folder_of_the_copies_is_missing(nodes):
     nodes.have_saved()
 
 
+def with_archives(nodes, **differs):
+    nodes.have_saved(archive={**ARCHIVE, **differs})
+    yield
+    nodes.have_saved(archive=ARCHIVE)
+
+
+@case("archive_trouble")
+def disk_of_the_archive_is_full(nodes):
+    yield from with_archives(nodes, trouble="The disk is full. Free some space.")
+
+
+@case("archive_behind")
+def archive_stands_still(nodes):
+    yield from with_archives(nodes, behind_seconds=61)
+
+
+@case("not_archived")
+def started_by_an_old_collection(nodes):
+    yield from with_archives(nodes, needs_restart=True)
+
+
 @case("not_restored", Applications)
 def emptied(apps):
     apps.task(state, state="saved", path=apps.saved)
@@ -860,6 +881,16 @@ def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
         if play and not walked.needs_hosts:
             cluster.run(printed)
         findings_when(cluster, lambda codes: not codes)
+
+
+@pytest.mark.lengthy
+def test_status_of_a_halted_cluster_quotes_the_refusal(tmp_path, monkeypatch):
+    nodes = Nodes(tmp_path, monkeypatch)
+    nodes.have_saved(archive={**ARCHIVE, "refusal": "Only n1 has entity:orders/2."})
+    nodes.site.shut_down(*nodes.names)
+    (finding,), _table = nodes.status()
+    assert finding.code == "halted"
+    assert finding.sentence.endswith('The keeper of n1 says: "Only n1 has entity:orders/2."')
 
 
 def test_every_finding_has_a_case_for_each_of_its_plays():
