@@ -111,6 +111,7 @@ ENDPOINTS = {
     "GET /alerts/history": Endpoint(LOCAL, views.alerts),
 }
 REPLICAS = Endpoint(LOCAL, streams.replicas)
+GROUPS = Endpoint(LOCAL, handlers.groups)
 # Below /streams/NAMESPACE/NAME/VERSION: the method, the next part, and the number of all parts.
 RECORDS = {
     ("POST", 4): Endpoint(LEADER, records.create, OPERATOR),
@@ -178,6 +179,8 @@ def _endpoint(node: Node, request: Request) -> tuple[Endpoint | None, list[str]]
     parts = path[len(base) :].split("/")
     if request.method == "GET" and parts[0] == "streams" and parts[3:] == ["replicas-local"]:
         return REPLICAS, [unquote(part) for part in parts[1:3]]
+    if request.method == "GET" and parts[0] == "topics" and parts[4:] == ["groups"]:
+        return GROUPS, [":".join(map(unquote, parts[1:4]))]
     if parts[0] == "streams" and (action := RECORDS.get((request.method, *parts[4:5], len(parts)))):
         return action, [":".join(parts[1:4]), *parts[5:]]
     for fixed in range(len(parts), 0, -1):

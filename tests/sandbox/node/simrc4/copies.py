@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import hashlib
 import math
+import zlib
 from typing import TYPE_CHECKING
 
 from .state import Table
@@ -29,6 +30,7 @@ def new_stream(node: Node, partitions: int, rate: float = 0.0) -> Table:
         "partitions": [{**empty, "is_broken": False}] * partitions,
         "rate": rate,
         "since": node.now,
+        "life": 1 + zlib.crc32(node.token.encode()),  # in the name of its folder
     }
 
 

@@ -10,6 +10,8 @@ from pathlib import Path
 
 
 class Disk:
+    is_written = True  # whether a node writes its backup and its logs
+
     def read(self, path: str) -> bytes | None:
         try:
             return Path(path).read_bytes()
@@ -23,9 +25,17 @@ class Disk:
         probe.touch()
         probe.unlink()
 
+    def write(self, path: str, content: bytes) -> None:
+        new = Path(f"{path}.new")
+        new.parent.mkdir(parents=True, exist_ok=True)
+        new.write_bytes(content)
+        new.replace(path)
+
 
 class MemoryDisk(Disk):
     """``files``: path -> content. ``read_only``: beginnings of paths."""
+
+    is_written = False
 
     def __init__(self) -> None:
         self.files: dict[str, bytes | str] = {}
@@ -45,3 +55,9 @@ class LayeredDisk(MemoryDisk):
 
     def read(self, path: str) -> bytes | None:
         return super().read(path) if path in self.files else Disk.read(self, path)
+
+
+class WrittenDisk(LayeredDisk):
+    """Also gets the node's backup and logs, as real files."""
+
+    is_written = True

@@ -48,6 +48,13 @@ def consumers(node: Node, request: Request) -> Table:
     return {"consumers": listed, "attachedSubscriptions": len(listed)}
 
 
+def groups(node: Node, request: Request, address: str) -> Table:
+    """Return the groups that consume a topic. No slice of this node consumes anything."""
+    if f"topic:{address}" not in node.state.streams:
+        raise Failure(404, f"Unknown topic {address}")
+    return {"node": node.id, "cursorReportFailures": 0, "groups": []}
+
+
 def pause(node: Node, request: Request, *names: str) -> Table:
     return _set_paused(node, names, True)
 

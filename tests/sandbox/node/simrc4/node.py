@@ -14,7 +14,7 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from . import copies, seats, slices, targets
+from . import backup, copies, logs, seats, slices, targets
 from .answers import Failure
 from .disk import Disk
 from .membership import BOOT_GRACE, Membership
@@ -60,6 +60,7 @@ class Node:
         self.candidates = [self.id]
         self.first_asked: dict[tuple[str, int, int], float] = {}  # by stream, partition and epoch
         self.loaded: Table = {}
+        self.written: Table = {}  # path -> what tells whether that file is up to date
         self.meter = Meter(switches, lambda: self.loaded)
         self.forwarded_requests = 0
         self.certificate: Any = None  # set by who serves its ports with TLS
@@ -87,6 +88,7 @@ class Node:
             self._form()
         if self.state.voters:
             self._take_part()
+            self._write_files()
 
     def terminate(self, now: float) -> None:
         """SIGTERM"""
@@ -194,7 +196,7 @@ class Node:
         if self.switches.forms_with_majority and not is_complete:
             is_complete, voters = agreeing > size // 2, sorted(self.settings.peers)
         if is_complete and self.id == self.candidates[0]:
-            self.state = self._first_state(voters)
+            self.state = backup.restored(self, self._first_state(voters))
 
     def _first_state(self, voters: list[str]) -> State:
         """Return the state of a new cluster. Its size follows from the peers, not the founders."""
@@ -202,6 +204,7 @@ class Node:
         ceiling = max(size, self.settings.core_max or seats.MOST_VOTERS)
         return State(
             origin=self.token,
+            lineage=self.token,
             term=1,
             index=1,
             leader=self.id,
@@ -232,6 +235,12 @@ class Node:
         for duty in DUTIES:
             if self.can_write():
                 duty(self)
+
+    def _write_files(self) -> None:
+        if self.settings.backup_file:
+            logs.write(self)
+            if self.can_write():
+                backup.write(self)
 
     def _elect(self, voting: list[str]) -> None:
         """The first of a majority that has no leader, once it has their newest state."""

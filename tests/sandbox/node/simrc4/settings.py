@@ -74,6 +74,8 @@ class Settings:
     core_max: int  # 0: not set
     members_file: str  # of the admission adapter; empty without one
     storage_root: str
+    backup_file: str  # empty: it writes neither a backup nor logs
+    restores_backup: bool
     cluster_port: int
     management_port: int
     app_port: int  # 0: none
@@ -120,6 +122,7 @@ def read(
     _check_folder(root, node_id, disk)
     has_app = file["app-http.enabled"]
     home = properties.get("user.home") or environ.get("HOME", "")
+    backup_file = _backup_file(environ) if disk.is_written else ""
     return Settings(
         node_id=node_id,
         cluster_name=name,
@@ -130,6 +133,8 @@ def read(
         core_max=_core_max(file, environ),
         members_file=properties.get(admission.MEMBERS_PROPERTY, "") if provider else "",
         storage_root=root,
+        backup_file=backup_file,
+        restores_backup=bool(backup_file) and environ.get("AETHER_BACKUP_RESTORE") != "fresh",
         cluster_port=cluster_port,
         management_port=port("management-port", "MANAGEMENT_PORT", "cluster.ports.management"),
         app_port=file["app-http.port"] if has_app else 0,
@@ -276,6 +281,12 @@ def _check_folder(root: str, node_id: str, disk: Disk) -> None:
     except OSError as error:
         line = "FATAL: stream WAL directory %s is not writable (%s)" % (folder, error)
         raise Refusal(1, line) from None
+
+
+def _backup_file(environ: Mapping[str, str]) -> str:
+    folder = environ.get("AETHER_BACKUP_PATH")
+    is_enabled = folder and environ.get("AETHER_BACKUP_ENABLED") == "true"
+    return f"{folder}/kv-backup/kv-backup.txt" if is_enabled else ""
 
 
 def _number(value: Any) -> int:

@@ -20,6 +20,8 @@ class State(NamedTuple):
     """The replicated state. Only the leader writes it, and the others copy the newest one."""
 
     origin: str = ""  # the token of the node that formed this cluster
+    lineage: str = ""  # the origin of the first cluster of its backup
+    incarnation: int = 1  # rises with each restore of that backup
     term: int = 0
     index: int = 0
     leader: str = ""

@@ -48,6 +48,7 @@ class Switches:
     has_admission_hook: bool = True  # False: the adapter does not compile against the JAR
     admits_anybody: bool = False  # the adapter is not asked
     forgets_records: bool = False  # a partition with a new owner reads as empty
+    ignores_logs: bool = False  # a new cluster restores its streams without their records
     drain_never_ends: bool = False
     forwards_own_status: bool = False  # the leader answers /nodes/status/{id} for all
     accepts_few_instances: bool = False
