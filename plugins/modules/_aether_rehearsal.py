@@ -12,10 +12,11 @@ description:
     cluster.
     It forms one, reads, writes, changes a member, does a full restart and restores the state.
   - It also grows the cluster to five nodes, shrinks it, and reads records back.
+  - After a halt, it takes those records through the archive to a new cluster.
   - The nodes run as those of M(pragmatica.aether._aether_scratch) do. They reach no member and no
     database, and systemd removes them and the JAR also if this task is killed.
   - The task only reports. The playbook C(rehearse) fails if C(not_good) is not empty.
-  - Run it as root. The host needs systemd and Java. It takes some minutes.
+  - Run it as root. The host needs systemd, Java and git. It takes some minutes.
 options:
   jar:
     description: The JAR of the node, on the controller. A task must give it.
@@ -62,12 +63,17 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.options import options
+from ..module_utils.host.installed.obstacles import lacks_git
 from ..module_utils.host.scratch import Scratch
 from ..module_utils.host.system.runtimes import find_java
 from ..module_utils.operations.ending import end_with_reader
 from ..module_utils.operations.rehearsal import run as rehearsal
 
 LONGEST = 3600.0  # seconds, after which systemd ends the nodes by itself
+NO_GIT = (
+    "The host has no git, without which the nodes do not start. Install git there: a rehearsal"
+    " installs nothing."
+)
 ARGUMENT_SPEC = {
     **{name: {"type": "str", "no_log": True} for name in ("api_key", "cluster_secret", "nodes")},
     **options("path", jar=str, folder=str, directory="~/aether-support"),
@@ -101,6 +107,8 @@ def main() -> None:
     os.umask(0o022)  # the node's user has to enter the folders
     name = module.params["service"] = folder.name + "-nodes"
     try:
+        if lacks_git({"keeper": True}):  # the nodes run as if they had one
+            raise AetherError("no_git", NO_GIT)
         params = {**module.params}
         params["nodes"] = [on_this_host(module, node) for node in json.loads(params["nodes"])]
         with Scratch(module, name, LONGEST) as scratch:

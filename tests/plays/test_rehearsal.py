@@ -32,6 +32,14 @@ def test_the_simulated_node_passes(lab):
     assert is_clean(lab)
 
 
+def test_a_host_without_git_is_refused(lab):
+    lab.shell("n1", "mv /usr/bin/git /usr/bin/git.away")
+    result = lab.play("rehearse", ok=False, **WITH_SUDO)
+    lab.shell("n1", "mv /usr/bin/git.away /usr/bin/git")
+    assert "Install git" in result.text and "[no_git]" in result.text
+    assert is_clean(lab)
+
+
 def test_a_rehearsal_that_is_killed_leaves_nothing(lab):
     def kill_beside_a_node(process):
         lab.wait(lambda: lab.succeeds("n1", "pgrep --uid nobody --full node-id=n2"), "a node")

@@ -22,8 +22,9 @@ import shlex
 import shutil
 import time
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
 from http.client import HTTPException
 from pathlib import Path
 from typing import Any, TypeVar
@@ -126,6 +127,24 @@ class Scratch:
             "StandardOutput=append:%s/output" % home,
         ]
         self._run(self._unit_of(node), properties, ["/bin/sh", str(script)])
+
+    def data_of(self, node: Node) -> Path:
+        """Return where this host has the files that the node sees in its first folder."""
+        return _stand_in(node["folders"][0], self.folder / node["name"])
+
+    @contextmanager
+    def new_data(self, node: Node) -> Iterator[Path]:
+        """Give an empty folder in the place of ``data_of``, to fill it for the node's next start.
+
+        The node's user gets the files only afterwards, so root follows no link of that user.
+        """
+        folder = self.data_of(node)
+        with suppress(FileNotFoundError):
+            shutil.rmtree(folder)
+        folder.mkdir(parents=True)
+        yield folder
+        for path in sorted(folder.rglob("*"), reverse=True):
+            shutil.chown(path, node["user"], node["group"])
 
     def stop(self, node: Node, patience: float) -> None:
         """With SIGTERM, and with SIGKILL after ``patience`` seconds. With 0, only that."""
@@ -261,9 +280,13 @@ def _create(path: Path, text: str, mode: str, owner: str, group: str) -> None:
     path.chmod(int(mode, 8))
 
 
+def _stand_in(folder: str, home: Path) -> Path:
+    return home / "folders" / folder.lstrip("/")
+
+
 def _empty_like(folder: str, home: Path) -> Path:
     """A folder with the same owner and the same folders directly in it, without any file."""
-    empty = home / "folders" / folder.lstrip("/")
+    empty = _stand_in(folder, home)
     for name in (".", *(entry.name for entry in os.scandir(folder) if entry.is_dir())):
         found = os.stat(os.path.join(folder, name))
         (empty / name).mkdir(parents=True, exist_ok=True)

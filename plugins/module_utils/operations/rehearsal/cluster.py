@@ -14,6 +14,7 @@ import shlex
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from ...basics.causes import explain
@@ -30,6 +31,7 @@ from ..members.plan.ordering import PASSING
 from ..members.plan.steps import steps_for
 from ..members.step import node as node_operation
 from ..session import MemberHost, Session
+from .data import ScratchData
 
 # Seconds
 START_TIMEOUT = 60.0
@@ -49,7 +51,8 @@ class ScratchCluster:
 
     ``nodes``: the members among them. ``started``: the step with which each has started last.
     ``ids``: those of all processes so far. ``outputs``: what processes wrote until they were
-    stopped. ``state``: for the rows, what the cluster showed when it was saved.
+    stopped. ``state``: for the rows, what the cluster showed when it was saved. ``records``: for
+    the rows, those of each partition by their offsets.
     """
 
     def __init__(
@@ -72,6 +75,8 @@ class ScratchCluster:
         self.ids: list[str] = []
         self.outputs: list[Data] = []
         self.state: Data = {}
+        self.records: dict[int, dict[int, str]] = {}
+        self.data = ScratchData(runner, Path(str(session.folder)))
         self._connection = session.params
         self._unstopped: set[str] = set()
         self.set_members(list(self.available)[:FIRST_MEMBERS])
@@ -185,6 +190,7 @@ class ScratchCluster:
             {**f, "content": configured(f["content"])} if f["path"].endswith(".toml") else f
             for f in node["files"]
         ]
+        self.data.prepare(node, node_id, is_founder=step.action == "form")
         self.started[step.node] = step
         self.ids.append(node_id)
         self._unstopped.add(step.node)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from ...api.admin_key import admin_key
+from ...basics.errors import AetherError
 from ...basics.waiting import Polled
 from ...cluster.members.launch_rules import FOUNDERS, has_seat
 from ...cluster.members.seats import Seats
@@ -16,6 +17,7 @@ from ...host.installed.adapter import compile_adapter
 from ..members.step.member_process import MemberProcess
 from .cluster import ScratchCluster
 from .launcher import admit, joining_step, read_reports
+from .records import check_offsets
 from .rows import expect
 from .state_rows import BLUEPRINT, errors_of, form_anew, restart
 
@@ -123,6 +125,17 @@ def form_again(cluster: ScratchCluster) -> str:
     cluster.set_members(list(cluster.available)[:FOUNDERS])
     admit(cluster, cluster.nodes)
     return form_anew(cluster)
+
+
+def form_with_data(cluster: ScratchCluster) -> str:
+    """Take the records from the files of the last members to a new cluster."""
+    cluster.stop_all(patience=0.0)
+    try:
+        with cluster.data.seeding(list(cluster.nodes)):
+            form_again(cluster)
+    except OSError as error:
+        raise AetherError("archive", str(error)) from None
+    return check_offsets(cluster)
 
 
 def _expect_exit(cluster: ScratchCluster, name: str, wanted: int, timeout: float) -> str:

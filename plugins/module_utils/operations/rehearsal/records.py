@@ -13,7 +13,7 @@ from collections.abc import Callable
 from functools import partial
 
 from ...api.client import Client, Endpoint, EndpointTrouble, refusal
-from ...api.reading import read
+from ...api.reading import WHOLE, read
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Polled
 from ..data.copy_reading import STREAMS, USUAL_COPIES, read_copies
@@ -53,8 +53,32 @@ def check_records(cluster: ScratchCluster) -> str:
 
 def write_again(cluster: ScratchCluster) -> str:
     for partition in range(PARTITIONS):
-        _publish(cluster, partition, "last")
+        cluster.records[partition] = _append(cluster, partition, "last")
     return f"Each of the {PARTITIONS} partitions has accepted a record."
+
+
+def check_offsets(cluster: ScratchCluster) -> str:
+    """Raises AetherError unless a new cluster has each record at its offset, and takes writes."""
+    check_records(cluster)
+    for partition, before in cluster.records.items():
+        after = _append(cluster, partition, "new")
+        moved = [offset for offset, record in before.items() if after.get(offset) != record]
+        expect(not moved, f"Partition {partition} lacks its records at the offsets {moved}.")
+    count = sum(map(len, cluster.records.values()))
+    return f"All {count} records are at their offsets, and each partition has accepted another."
+
+
+def _append(cluster: ScratchCluster, partition: int, record: str) -> dict[int, str]:
+    """Write a record, and return all records of the partition once that one can be read."""
+    _publish(cluster, partition, record)
+    stored: dict[int, str] = {}
+
+    def read_back(client: Client, endpoint: Endpoint) -> None:
+        stored.update(_read_records(client, endpoint, partition))
+        expect(record in stored.values(), f"Partition {partition} lacks its newest record.")
+
+    _repeat(cluster, read_back)
+    return stored
 
 
 def _records_of(partition: int) -> list[str]:
@@ -73,9 +97,13 @@ def _post(client: Client, endpoint: Endpoint, path: str, body: object) -> None:
         raise refusal(endpoint, path, answer)
 
 
-def _expect_records(client: Client, endpoint: Endpoint, partition: int) -> None:
+def _read_records(client: Client, endpoint: Endpoint, partition: int) -> dict[int, str]:
     events = read(client, endpoint, f"{STREAM}/read/{partition}?from=0&max=1000").objects("events")
-    stored = {event.text("data") for event in events}
+    return {event.need("offset", WHOLE): event.text("data") for event in events}
+
+
+def _expect_records(client: Client, endpoint: Endpoint, partition: int) -> None:
+    stored = _read_records(client, endpoint, partition).values()
     missing = [record for record in _records_of(partition) if record not in stored]
     expect(not missing, f"Partition {partition} lacks {len(missing)} of {RECORDS} records.")
 

@@ -39,6 +39,10 @@ AFFECTS = {
         ),
         "save restore": "save_state, restore_state, keeper, every playbook that stops all nodes",
         "form_anew": "full_restart, recover, every other playbook that stops all nodes",
+        "archive": (
+            "the data after a power cut, full_restart, upgrade, recover and restore_state, in a"
+            " cluster with entities, streams or durable topics"
+        ),
         "halt": "site and recover after a lost majority",
         "drain": "rolling_restart, your playbooks with aether_drain",
     }.items()

@@ -19,6 +19,7 @@ from .member_rows import (
     admit_listed,
     drain_follower,
     form_again,
+    form_with_data,
     grow,
     halt,
     prepare_adapter,
@@ -98,6 +99,7 @@ ROWS = (
     _copies_after("shrink", "shrinking"),
     Row("writable", "The stream still accepts records.", write_again, ("copies_shrink",)),
     Row("halt", "A member without a majority ends with 2.", halt, JOINED),
+    Row("archive", "A new cluster gets the records from the files.", form_with_data, ("writable",)),
     Row("form_anew", "After all have stopped, they form an empty cluster.", form_again, FORMED),
     Row("restore", "The saved state can be restored.", restore, ("save", "form_anew")),
 )

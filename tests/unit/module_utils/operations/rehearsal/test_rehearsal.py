@@ -6,8 +6,10 @@
 
 import json
 import shlex
+import shutil
 import time
 from base64 import b64decode
+from contextlib import contextmanager
 from pathlib import Path
 from unittest import mock
 from urllib.parse import urlsplit
@@ -20,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehea
     run as rehearsal,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal.rows import Row
-from simrc4.disk import LayeredDisk
+from simrc4.disk import WrittenDisk
 from simrc4.world import World
 from support.plays.rc4_plays import environment_of
 
@@ -32,7 +34,7 @@ class Nodes:
 
     def __init__(self, world):
         self.world = world
-        world.disks.default_factory = LayeredDisk  # the adapter and the list are real files
+        world.disks.default_factory = WrittenDisk  # the adapter, the list and the logs are real
 
     def run_command(self, command):
         """Stand in for the compiler."""
@@ -42,6 +44,14 @@ class Nodes:
             return 1, "", "OwnHosts.java:9: error: cannot find symbol"
         Path(command[command.index("-d") + 1], "OwnHosts.class").write_bytes(b"compiled")
         return 0, "", ""
+
+    def data_of(self, node):
+        return Path(node["folders"][0])
+
+    @contextmanager
+    def new_data(self, node):
+        shutil.rmtree(self.data_of(node), ignore_errors=True)
+        yield self.data_of(node)
 
     def start(self, node):
         environment = environment_of("\n".join(node["properties"]))
@@ -130,6 +140,7 @@ def test_the_simulated_node_does_all_that_the_plays_rely_on(rehearse, options):
         ("never_halts", "halt"),
         ("drain_never_ends", "drain"),
         ("admits_anybody", "unlisted"),
+        ("ignores_logs", "archive"),
     ],
 )
 def test_one_other_behaviour_fails_exactly_its_row(rehearse, switch, row):
@@ -146,6 +157,13 @@ def test_lost_records_fail_only_the_rows_of_the_copies(rehearse):
     result = rehearse(forgets_records=True)
     assert "lacks 5 of 5 records" in result["by_name"]["copies_shrink"]["evidence"]
     assert all(name.startswith("copies_") for name in results(result, "bad"))
+
+
+def test_a_backup_of_an_unknown_format_fails_only_the_row_of_the_archive(rehearse):
+    with mock.patch("simrc4.backup._declaration", return_value=b"\x01"):
+        result = rehearse()
+    assert result["not_good"] == ["archive"]
+    assert result["by_name"]["archive"]["evidence"].startswith("Aether's backup has a format")
 
 
 def test_a_jar_that_gives_no_seat_is_not_changed_further(rehearse):
