@@ -79,6 +79,7 @@ def new_host(hosts):
 
 
 def entities(hosts):
+    """These hosts have no keeper, so no archive has the entities."""
     hosts.cluster.declare_stream("entity:orders", partitions=2)
     hosts.cluster.write_records("entity:orders")
     hosts.cluster.advance(10)
