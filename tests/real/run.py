@@ -39,6 +39,7 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     add("--seed", type=int, help="of the choice of members, and of a series")
     add("--thrice", action="store_true", help="each playbook as a dry run, for real, and again")
     add("--keep-going", action="store_true", help="go on after a row that has failed")
+    add("--no-crash", dest="crash", action="store_false", help="kill no member after a data row")
     add("--change", choices=changes.CHANGES, default="grow", help="of killed-playbook")
     add("--after", type=float, default=30, help="seconds until killed-playbook kills")
 
@@ -121,7 +122,8 @@ def run(bed: Bed, chosen: Iterable[tuple[str, rows.Action]], options: argparse.N
     chance = random.Random(options.seed)
     code = 0
     for name, action in chosen:
-        if not measure(bed, name, action, options, chance):
+        has_own_client = action in rows.WITH_DATA.values()
+        if not measure(bed, name, action, options, chance, has_own_client):
             code = 1
             if not options.keep_going:
                 break

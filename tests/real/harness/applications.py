@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The requests of the makers' four test applications."""
+"""The requests of the makers' four test applications. Their routes are public."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from balancer import SERVER_HEADER
 
-from .access import ADMIN_KEY, UNVERIFIED
+from .access import UNVERIFIED
 
 TIMEOUT = 10
 KINDS = {
@@ -45,7 +45,7 @@ def call(address: str, path: str, body: dict | None = None, has_tls: bool = Fals
     connection = http.client.HTTPConnection(address, timeout=TIMEOUT)
     if has_tls:
         connection = http.client.HTTPSConnection(address, timeout=TIMEOUT, context=UNVERIFIED)
-    headers = {"Content-Type": "application/json", "X-API-Key": ADMIN_KEY}
+    headers = {"Content-Type": "application/json"}
     try:
         if body is None:
             connection.request("GET", path, headers=headers)

@@ -10,6 +10,7 @@ import json
 import os
 import shutil
 import time
+from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from hosts import Pool
 ROOT = Path(__file__).resolve().parents[3]
 GROUP = "aether_nodes"
 HOSTS = [f"h{number}" for number in range(1, 9)]
+COPY_FOLDER = "/srv/aether-copies"  # on each host; it stands for a mount at another site
 
 
 class RowFailed(Exception):
@@ -32,6 +34,8 @@ class State:
     unfinished: dict | None = None  # the change whose playbook has not succeeded yet
     group: str = GROUP  # of the members; a switchover changes it
     has_next_jar: bool = False
+    has_copy: bool = False  # whether the inventory has aether_state_copy
+    secret_number: int = 0  # how often the cluster secret was changed
 
 
 def required_path(variable: str, what: str) -> Path:
@@ -49,6 +53,7 @@ class Bed:
         self.logs.mkdir(parents=True, exist_ok=True)
         self.memory = self.folder / "cluster"  # what ends with the hosts
         self.monitoring = self.memory / "monitoring"  # it exists once the cluster is watched
+        self.history = self.memory / "history.json"  # of the rows with data
         self.state = State()
         if (self.memory / "state.json").exists():
             self.state = State(**json.loads((self.memory / "state.json").read_text()))
@@ -63,7 +68,7 @@ class Bed:
             self.forget()
         self.pool.up(HOSTS, online=False)
         for host in HOSTS:
-            self._drop_name_servers(host)
+            self._prepare(host)
         self.save()
 
     def down(self) -> None:
@@ -88,7 +93,7 @@ class Bed:
         for host in chosen:
             if host in self.state.used_hosts:
                 self.pool.wipe(host)
-                self._drop_name_servers(host)
+                self._prepare(host)
             else:
                 self.state.used_hosts.append(host)
         self.save()
@@ -97,12 +102,26 @@ class Bed:
     def new_log(self, what: str) -> Path:
         return self.logs / f"{time.strftime('%H%M%S')}-{what}.log"
 
-    def keep_journals(self, log: Path, since: float) -> None:
-        for host in filter(self.pool.init_pid, self.state.used_hosts):
-            options = ["--unit=aether*", "--output=short-precise", f"--since=@{since:.0f}"]
-            journal = self.pool.exec(host, "journalctl", *options, check=False, errors="replace")
-            log.with_suffix(f".{host}.log").write_text(journal.stdout)
+    def disk(self, host: str) -> Path:
+        """Return the root of a host's files, which can be read while it is off, too."""
+        return self.pool.path / host / "root"
 
-    def _drop_name_servers(self, host: str) -> None:
-        """None can be reached, so each question to one would wait for its timeout."""
+    def abandon(self, host: str) -> None:
+        """Let a host that is off start no service of Aether, because a wipe boots it first."""
+        for link in self.disk(host).glob("etc/systemd/system/*.wants/aether*"):
+            link.unlink()
+
+    def journal(self, host: str, since: float) -> str:
+        options = ["--unit=aether*", "--output=short-precise", f"--since=@{since:.0f}"]
+        return self.pool.exec(host, "journalctl", *options, check=False, errors="replace").stdout
+
+    def keep_journals(self, log: Path, since: float, hosts: Iterable[str]) -> None:
+        """Append the journals of node and keeper to a file for each host that runs."""
+        for host in filter(self.pool.init_pid, hosts):
+            with open(log.with_suffix(f".{host}.log"), "a") as file:
+                file.write(self.journal(host, since))
+
+    def _prepare(self, host: str) -> None:
+        # No name server can be reached, so each question to one would wait for its timeout.
         self.pool.exec(host, "truncate", "--size=0", "/etc/resolv.conf")
+        self.pool.exec(host, "install", "--directory", "--mode=1777", COPY_FOLDER)

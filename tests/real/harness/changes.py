@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import itertools
+import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass, field
 
@@ -124,7 +125,8 @@ def run_change(row: Row, name: str) -> None:
 
 def run_killed(row: Row, name: str, seconds: float) -> None:
     change = begin(row, name)
-    code = row.play(change.playbook, *change.arguments, kill_after=seconds)
+    end = time.monotonic() + seconds
+    code = row.play(change.playbook, *change.arguments, kill_when=lambda: time.monotonic() > end)
     if code > 0:
         raise RowFailed(f"{change.playbook} ended with {code} before it was killed")
     row.figures.update(change=name, killed_after=seconds if code else None)

@@ -10,7 +10,6 @@ import ssl
 import time
 
 from . import nodes, proxy
-from .applications import send
 from .bed import HOSTS, Bed, RowFailed
 from .row import Row
 
@@ -52,10 +51,14 @@ def wait_for_return(row: Row, host: str, old_id: str | None) -> None:
     row.wait_until_whole()
 
 
+def kill_node(bed: Bed, host: str) -> None:
+    pids = bed.pool.exec(host, "pgrep", "--exact", "java").stdout.split()
+    bed.pool.exec(host, "kill", "-9", *pids)
+
+
 def kill(row: Row, is_leader: bool = False) -> None:
     host, node_id = victim(row, is_leader)
-    pids = row.bed.pool.exec(host, "pgrep", "--exact", "java").stdout.split()
-    row.bed.pool.exec(host, "kill", "-9", *pids)
+    kill_node(row.bed, host)
     wait_for_return(row, host, node_id)
 
 
@@ -87,32 +90,6 @@ def minority(row: Row) -> None:
         row.note("the cut has healed")
     with row.timed():
         row.wait_for(lambda: nodes.fault_of_seats(bed))
-    row.wait_until_whole()
-
-
-def power_cut(row: Row) -> None:
-    """A stateless application must return by itself, and one with data must wait for a person."""
-    bed = row.bed
-    has_data = bool(set(bed.state.applications) - {"test-echo"})
-    row.is_readable = False
-    for host in bed.state.members.values():
-        bed.pool.kill(host)
-    for host in bed.state.members.values():
-        bed.pool.boot(host, wait=False)
-    began = time.monotonic()
-    row.figures.update(cluster_back_after=None, application_back_after=None)
-    try:
-        row.wait_for(lambda: nodes.fault_of_seats(bed))
-    except RowFailed:
-        if has_data:
-            return
-        raise
-    row.figures["cluster_back_after"] = round(time.monotonic() - began, 1)
-    if has_data:
-        raise RowFailed("The cluster has formed again without its data, and asked nobody")
-    address = proxy.address(bed)
-    row.wait_for(lambda: "" if send(address, "requests", 0)[0] else "test-echo does not answer")
-    row.figures["application_back_after"] = round(time.monotonic() - began, 1)
     row.wait_until_whole()
 
 

@@ -16,23 +16,13 @@ from .row import Row
 WITH_DATA_LOSS = [*CONSENT, "-e", "aether_allow_data_loss=true"]
 
 
-def upgrade(row: Row) -> None:
-    _use_next_jar(row, True)
-    try:
-        row.step("upgrade", *WITH_DATA_LOSS)
-    except RowFailed:
-        _use_next_jar(row, False)
-        raise
-    _begin_with_new_data(row)
-
-
 def refused_upgrade(row: Row) -> None:
     """The next release refuses the stream of test-stream, so no node may stop."""
     before = nodes.fingerprint(row.bed)
-    _use_next_jar(row, True)
+    use_next_jar(row, True)
     with row.timed():
         code = plays.play(row.bed, "upgrade", WITH_DATA_LOSS, row.log, is_shown=row.options.show)
-    _use_next_jar(row, code == 0)
+    use_next_jar(row, code == 0)
     if code == 0 or "[would_not_start]" not in row.log.read_text():
         raise RowFailed("upgrade has not refused the applications")
     if nodes.fingerprint(row.bed) != before:
@@ -48,11 +38,11 @@ def switchover(row: Row) -> None:
     sides = ["-e", f"aether_from={state.group}", "-e", f"aether_to={plays.TARGET}"]
     row.step("switchover", *sides, *WITH_DATA_LOSS)
     state.members, state.group = target, plays.TARGET
-    _use_next_jar(row, True)
+    use_next_jar(row, True)
     _begin_with_new_data(row)
 
 
-def _use_next_jar(row: Row, is_used: bool) -> None:
+def use_next_jar(row: Row, is_used: bool) -> None:
     row.bed.state.has_next_jar = is_used
     plays.write_inventory(row.bed, row.bed.state.members, {})
     row.bed.save()
@@ -61,6 +51,7 @@ def _use_next_jar(row: Row, is_used: bool) -> None:
 def _begin_with_new_data(row: Row) -> None:
     """Only writes from now on are read back, because the new cluster has none of the earlier."""
     row.ledger.forget(WRITES)
+    row.bed.history.unlink(missing_ok=True)
     with row.timed("then_writable_after"):
         row.wait_for(lambda: fault_of_applications(row))
     row.wait_until_whole()

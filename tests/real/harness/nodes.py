@@ -9,11 +9,12 @@ from __future__ import annotations
 import json
 import time
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from hosts import SandboxError
 
-from .access import ADMIN_KEY
+from .access import admin_key
 from .bed import Bed, RowFailed
 
 MANAGEMENT_PORT = 8080
@@ -26,7 +27,7 @@ def ask(bed: Bed, host: str, path: str, body: dict | None = None) -> tuple[int, 
     """Return the status and the text of a GET, or of a POST. Without an answer, the status is 0."""
     url = f"https://{bed.pool.ip(host)}:{MANAGEMENT_PORT}{path}"
     command = ["curl", "--silent", "--max-time", "5", "--write-out", "\n%{http_code}", url]
-    command += ["--insecure", "--header", f"X-API-Key: {ADMIN_KEY}"]
+    command += ["--insecure", "--header", f"X-API-Key: {admin_key(bed.state.secret_number)}"]
     command += ["--json", json.dumps(body)] if body is not None else []
     try:
         output = bed.pool.exec(host, *command, check=False, errors="replace").stdout
@@ -65,6 +66,26 @@ def leader(bed: Bed) -> str:
         if status_on(bed, host).get("isLeader"):
             return name
     raise RowFailed("No member is the leader.")
+
+
+def has_leader(bed: Bed) -> bool:
+    return any(status_on(bed, host).get("isLeader") for host in bed.state.members.values())
+
+
+def processes(bed: Bed) -> set[int]:
+    """Return the nodes of the members, by this machine's process ids."""
+    pids = set()
+    for host in bed.state.members.values():
+        service = bed.pool.cgroup / host / "system.slice/aether.service/cgroup.procs"
+        pids.update(_words_in(service))
+    return {int(pid) for pid in pids if _words_in(Path("/proc", pid, "comm")) == ["java"]}
+
+
+def _words_in(path: Path) -> list[str]:
+    try:
+        return path.read_text().split()
+    except OSError:  # the service or the process has ended
+        return []
 
 
 def followers(bed: Bed) -> list[str]:
@@ -125,12 +146,12 @@ def fault_of_copies(bed: Bed) -> str:
     return ""
 
 
-def wait_for(fault: Callable[[], str], seconds: float) -> None:
+def wait_for(fault: Callable[[], str], seconds: float, pause: float = 1) -> None:
     deadline = time.monotonic() + seconds
     while found := fault():
         if time.monotonic() > deadline:
             raise RowFailed(f"After {seconds:.0f} s: {found}")
-        time.sleep(1)
+        time.sleep(pause)
 
 
 def fault_of_cluster(bed: Bed) -> str:

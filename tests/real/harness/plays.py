@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import signal
@@ -14,13 +13,13 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 from hosts import SSH_OPTIONS, ssh_key, to_yaml
 
-from .access import SECRET
-from .bed import GROUP, ROOT, Bed, required_path
+from .access import secret
+from .bed import COPY_FOLDER, GROUP, ROOT, Bed, required_path
 
 CONFIG = """\
 [defaults]
@@ -72,8 +71,12 @@ def write_inventory(
     members: Mapping[str, str],
     others: Mapping[str, str],
     target: Mapping[str, str] | None = None,
+    more: Mapping[str, str] | None = None,
 ) -> None:
-    """``target``: the members of a second cluster, which gets the next release."""
+    """Write the inventory, with ``more`` variables.
+
+    ``target``: the members of a second cluster, which gets the next release.
+    """
 
     def addresses(hosts: Mapping[str, str]) -> dict:
         return {name: {"ansible_host": bed.pool.ip(host)} for name, host in sorted(hosts.items())}
@@ -83,10 +86,13 @@ def write_inventory(
         "ansible_ssh_private_key_file": str(ssh_key()),
         "ansible_ssh_common_args": " ".join(SSH_OPTIONS),
         "aether_jar": str(next_jar() if bed.state.has_next_jar else real_jar()),
-        "aether_cluster_secret": SECRET,
+        "aether_cluster_secret": secret(bed.state.secret_number),
         "aether_slice_instances": 3,  # else the autoscaler changes the counts between two runs
         **FOR_SHARED_CORES,
+        **(more or {}),
     }
+    if bed.state.has_copy:
+        variables["aether_state_copy"] = COPY_FOLDER
     if bed.monitoring.exists():
         variables["aether_management_from"] = [bed.pool.admitted_address()]
     if bed.state.group != GROUP or target:
@@ -105,7 +111,7 @@ def play(
     playbook: str,
     arguments: Sequence[str],
     log: Path,
-    kill_after: float | None = None,
+    kill_when: Callable[[], bool] | None = None,
     is_shown: bool = False,
 ) -> int:
     """Return the exit code. The output goes to the log, and Ansible's details beside it."""
@@ -139,8 +145,10 @@ def play(
     copier = threading.Thread(target=copy_output, daemon=True)
     copier.start()
     try:
-        with contextlib.suppress(subprocess.TimeoutExpired):
-            process.wait(kill_after)
+        if kill_when is None:
+            process.wait()
+        while process.poll() is None and not kill_when():
+            time.sleep(0.2)
     finally:
         if process.poll() is None:
             os.killpg(process.pid, signal.SIGKILL)

@@ -27,9 +27,10 @@ def start(bed: Bed) -> None:
     stop(bed)
     with socket.create_server(("127.0.0.1", 0)) as probe:
         port = probe.getsockname()[1]
-    authority = bed.folder / "access/aether_nodes/ca.pem"
+    access = bed.folder / f"access/secret-{bed.state.secret_number}"
+    authority = access / "aether_nodes/ca.pem"
     if not authority.exists():
-        folder = ["-e", f"aether_access_dir={bed.folder}/access"]
+        folder = ["-e", f"aether_access_dir={access}"]
         if plays.play(bed, "authority", folder, bed.new_log("authority")):
             raise RowFailed(f"The playbook authority has failed; see {bed.logs}")
     example = CONFIG.with_name("haproxy-tls.cfg").read_text()

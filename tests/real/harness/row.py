@@ -19,7 +19,7 @@ from pathlib import Path
 from hosts import SandboxError
 
 from . import nodes, plays
-from .access import ADMIN_KEY, SECRET
+from .access import SECRET, admin_key
 from .bed import Bed, RowFailed
 from .ledger import Ledger
 from .read_back import read_back
@@ -41,6 +41,10 @@ class Row:
     figures: dict = field(default_factory=dict)
     is_readable: bool = True
     faults: list[str] = field(default_factory=list)
+    began: float = field(default_factory=time.time)
+    # The counts of a row that has its own client, by the kind of write.
+    sent: dict[str, dict[str, int]] = field(default_factory=dict)
+    read_back: dict[str, dict[str, int]] = field(default_factory=dict)
 
     @contextlib.contextmanager
     def going_on(self) -> Iterator[None]:
@@ -62,12 +66,21 @@ class Row:
         with open(self.log, "a") as file:
             file.write(f"{time.strftime('%T')} # {text}\n")
 
-    def play(self, playbook: str, *arguments: str, kill_after: float | None = None) -> int:
+    def note_for_client(self, text: str) -> None:
+        with open(self.log.with_suffix(".client.log"), "a") as file:
+            file.write(f"{time.strftime('%T')} {text}\n")
+
+    def count_read_back(self, kind: str, missing: int, total: int) -> None:
+        self.read_back[kind] = {"missing": missing, "acknowledged": total}
+
+    def play(
+        self, playbook: str, *arguments: str, kill_when: Callable[[], bool] | None = None
+    ) -> int:
         extra = [word for variable in self.options.variables for word in ("-e", variable)]
         words = [*arguments, *extra]
-        code = plays.play(self.bed, playbook, words, self.log, kill_after, self.options.show)
+        code = plays.play(self.bed, playbook, words, self.log, kill_when, self.options.show)
         self.figures["exit_code"] = code
-        if code and kill_after is None:
+        if code and kill_when is None:
             raise RowFailed(f"{playbook} ended with {code}")
         return code
 
@@ -101,7 +114,7 @@ class Row:
         if set(counts) != {"0"}:
             raise RowFailed(f"The second run of {playbook} has changed something")
 
-    def wait_for(self, fault: Callable[[], str]) -> None:
+    def wait_for(self, fault: Callable[[], str], pause: float = 1) -> None:
         """Wait until there is no fault, and note each one that is seen meanwhile."""
         seen = set()
 
@@ -112,7 +125,7 @@ class Row:
                 self.note(f"waiting: {found}")
             return found
 
-        nodes.wait_for(noted, self.options.patience)
+        nodes.wait_for(noted, self.options.patience, pause)
 
     def wait_until_whole(self) -> None:
         with self.timed("then_whole_after"):
@@ -125,38 +138,40 @@ def measure(
     action: Callable[[Row], None],
     options: argparse.Namespace,
     chance: random.Random,
+    has_own_client: bool = False,
 ) -> bool:
     row = Row(bed, options, bed.new_log(name), Ledger(bed), chance)
     failures = row.log.with_suffix(".client.log")
-    began = time.time()
     size = len(bed.state.members)
     faults = row.faults
     row.note(name)
     print(f"{time.strftime('%T')} {name}: {row.log}", flush=True)
-    with Traffic(bed, row.ledger, failures) as traffic:
+    traffic = Traffic(bed, row.ledger, failures)
+    with contextlib.nullcontext() if has_own_client else traffic:
         try:
             action(row)
-            time.sleep(LINGER if bed.state.applications else 0)
+            time.sleep(LINGER if bed.state.applications and not has_own_client else 0)
         except (RowFailed, SandboxError) as error:
             faults.append(str(error))
     with row.timed("read_back_seconds"):
         writes = read_back(bed, row.ledger, failures) if row.is_readable else {}
-    if any(count["missing"] for count in writes.values()):
+    if any(count["missing"] for count in [*writes.values(), *row.read_back.values()]):
         faults.append(f"writes are missing, see {failures}")
-    bed.keep_journals(row.log, began)
+    bed.keep_journals(row.log, row.began, bed.state.used_hosts)
+    secrets = [SECRET, *map(admin_key, range(bed.state.secret_number + 2))]
     for log in sorted(row.log.parent.glob(f"{row.log.stem}.*")):
         logged = log.read_text()
-        if SECRET in logged or ADMIN_KEY in logged:
+        if any(secret in logged for secret in secrets):
             faults.append(f"{log} has a secret")
     fault = "; ".join(faults)
     record = {
         "row": name,
-        "at": time.strftime("%FT%T", time.localtime(began)),
+        "at": time.strftime("%FT%T", time.localtime(row.began)),
         "members": [size, len(bed.state.members)],
         "fault": fault,
         "figures": row.figures,
-        "sent": traffic.counts(),
-        "read_back": writes,
+        "sent": row.sent if has_own_client else traffic.counts(),
+        "read_back": row.read_back or writes,
         "log": str(row.log),
     }
     with open(bed.results, "a") as results:

@@ -14,6 +14,7 @@ from functools import partial
 from . import changes, deployment, faults, life, next_release, plays
 from .applications import KINDS
 from .bed import Bed
+from .data import old_logs, outages, restarts
 from .row import Row
 
 Action = Callable[[Row], None]
@@ -37,13 +38,29 @@ def killed_playbook(row: Row) -> None:
     changes.run_killed(row, row.options.change, row.options.after)
 
 
+# These have their own client.
+WITH_DATA: dict[str, Action] = {
+    "data": outages.quiet,
+    "power-cut": outages.power_cut,
+    "power-cut-twice": outages.power_cut_twice,
+    "power-cut-twice-early": partial(outages.power_cut_twice, is_early=True),
+    "cut-log": outages.power_cut_with_cut_log,
+    "make-old": old_logs.make_old,
+    "old-log": old_logs.power_cut_with_old_log,
+    "heap": outages.heap,
+    "new-secret": restarts.new_secret,
+    "killed-restart": restarts.killed_restart,
+    "killed-restart-early": partial(restarts.killed_restart, is_early=True),
+    "upgrade": restarts.upgrade,
+    "recover": restarts.recover,
+    "off-site": restarts.off_site,
+}
 ROWS: dict[str, Action] = {
     **{name: partial(changes.run_change, name=name) for name in changes.CHANGES},
     "deploy": partial(deployment.deploy, applications=KINDS),
     "deploy-echo": partial(deployment.deploy, applications=["test-echo"]),
     "deploy-entity": partial(deployment.deploy, applications=["test-entity"]),
     "deploy-topic": partial(deployment.deploy, applications=["test-durable-topic"]),
-    "upgrade": next_release.upgrade,
     "refused-upgrade": next_release.refused_upgrade,
     "switchover": next_release.switchover,
     "status": partial(any_playbook, playbook="status"),
@@ -62,8 +79,8 @@ ROWS: dict[str, Action] = {
     "host-reboot": faults.host_reboot,
     "renewal": faults.renewal,
     "minority": faults.minority,
-    "power-cut": faults.power_cut,
     "killed-playbook": killed_playbook,
+    **WITH_DATA,
 }
 
 
