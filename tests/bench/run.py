@@ -17,10 +17,11 @@ ROOT = Path(__file__).resolve().parents[2]
 for folder in (".dev/collections", "tests", "tests/plays", "tests/sandbox", "tests/sandbox/node", "tests/bench"):  # the last comes first
     sys.path.insert(0, str(ROOT / folder))
 
+import large_archive  # noqa: E402
 import many_jars  # noqa: E402
 import playbooks  # noqa: E402
 
-BENCHMARKS = {"playbooks": playbooks, "many-jars": many_jars}
+BENCHMARKS = {"playbooks": playbooks, "many-jars": many_jars, "archive": large_archive}
 
 
 def say(text: str) -> None:
