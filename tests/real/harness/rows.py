@@ -14,7 +14,7 @@ from functools import partial
 from . import changes, deployment, faults, life, next_release, plays
 from .applications import KINDS
 from .bed import Bed
-from .data import old_logs, outages, restarts
+from .data import api_streams, old_logs, outages, restarts
 from .row import Row
 
 Action = Callable[[Row], None]
@@ -44,6 +44,7 @@ WITH_DATA: dict[str, Action] = {
     "power-cut": outages.power_cut,
     "power-cut-twice": outages.power_cut_twice,
     "power-cut-twice-early": partial(outages.power_cut_twice, is_early=True),
+    "api-stream": api_streams.power_cut_with_api_stream,
     "cut-log": outages.power_cut_with_cut_log,
     "make-old": old_logs.make_old,
     "old-log": old_logs.power_cut_with_old_log,

@@ -7,9 +7,11 @@
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 
 from aether.api.client import EndpointTrouble
 from aether.basics.errors import AetherError
+from aether.operations.data.catalog import enter_streams
 from aether.operations.data.cursors import read_cursors, read_voters
 from aether.operations.session import Session
 
@@ -33,6 +35,7 @@ class ArchiveCare:
         self._seed = seed
         self._asked_peers_at = float("-inf")
         self._said = ""
+        self._entered_in = ""
 
     def run(self) -> None:
         while True:
@@ -48,7 +51,7 @@ class ArchiveCare:
         """Return when the session is old, or the node has started again."""
         opened_at = time.monotonic()
         run = self._host.run_of_node()
-        with self._host.connect(check_mode=True) as session:
+        with self._host.connect() as session:
             while run == self._host.run_of_node() and time.monotonic() - opened_at < RENEWAL:
                 self.round(session)
                 time.sleep(INTERVAL)
@@ -57,8 +60,19 @@ class ArchiveCare:
         if self._note_serving(session):
             self._seed.discard()
             self._ask_peers()
+            self._enter_streams(session)
         else:
             self._seed.prepare()
+
+    def _enter_streams(self, session: Session) -> None:
+        """Do it once for each run of a founder, and leave out what has been deleted since."""
+        run = self._host.run_of_node()
+        if run != self._entered_in:
+            present = self._archiver.index.about.declared.by_folder
+            streams = [each for each in self._host.seeded_streams() if each.folder in present]
+            with suppress(EndpointTrouble):  # the next round tries it again
+                session.ask(self._host.me, enter_streams, streams)
+                self._entered_in = run
 
     def _note_serving(self, session: Session) -> bool:
         """Note the members and the cursors. Tell whether the own node is in a cluster."""

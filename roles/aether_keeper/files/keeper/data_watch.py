@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from aether.basics.waiting import Lasting
 from aether.cluster.look import Look
-from aether.host.installed.processes import last_processes
 from aether.operations.data.copy_reading import read_copies
 from aether.operations.session import Session
 
@@ -35,7 +34,7 @@ class DataWatch:
             self._loading, self._slices_run = Lasting(), Lasting()
         if run == self._ended_in:
             return False
-        look = session.look() if self._has_seed() else None
+        look = session.look() if self._host.seeded_streams() else None
         own = look and look.view(self._host.me)
         if look and own and (own.uptime or 0) < YOUNG:
             if not own.targets:  # restore_state brings the applications after the data
@@ -52,7 +51,3 @@ class DataWatch:
         has_settled = self._slices_run.has_lasted(all_run, REGISTERS_WITHIN)
         copies = read_copies(session, look)
         return bool(copies.findings() or (copies.unused and not has_settled))
-
-    def _has_seed(self) -> bool:
-        origins = [process.origin() for process in last_processes(self._host.config.data)[-1:]]
-        return any(origin and origin.about.declared.streams for origin in origins)

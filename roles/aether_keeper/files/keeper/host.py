@@ -17,6 +17,7 @@ from aether.api.connection import secrets_from_environment
 from aether.api.endpoints import parse_endpoints
 from aether.api.redaction import to_show
 from aether.api.untrusted import Cleaner, printable
+from aether.archive.declarations import Declaration
 from aether.basics.errors import AetherError
 from aether.basics.options import with_defaults
 from aether.basics.release import refusal
@@ -24,6 +25,7 @@ from aether.basics.standby import Standby
 from aether.cluster.look import Look
 from aether.host.disk import Disk, OwnDisks
 from aether.host.installed.launcher_files import LauncherFiles
+from aether.host.installed.processes import last_processes
 from aether.host.jars.node_jar import of_jar
 from aether.host.notes.locking import is_locked
 from aether.host.notes.standby import read_note
@@ -155,6 +157,12 @@ class Host:
     @property
     def launcher(self) -> LauncherFiles:
         return LauncherFiles(os.path.dirname(self.config.maintenance))
+
+    def seeded_streams(self) -> list[Declaration]:
+        """Return the streams with which the own node has founded its cluster."""
+        processes = last_processes(self.config.data)
+        origin = processes[-1].origin() if processes else None
+        return list(origin.about.declared.streams.values()) if origin else []
 
     def restore(self, path: str) -> None:
         """Send what the cluster lacks of a saved state, also while a member is starting."""

@@ -21,22 +21,24 @@ DROP_IN = "etc/systemd/system/aether.service.d/older.conf"
 SCRIPT = "opt/older.py"
 TWO_DAYS = 2 * 86400
 DELETES_WITHIN = 420  # seconds; Aether looks for old records every five minutes
-# It gives the first partition's entities an old date, and then changes another key 15,000 times.
+# It gives an old date to the records of the first partition of entities, and of the stream from the
+# API. Then it adds 15,000 changes of another key to each.
 OLDER = """
 import glob, struct, sys, zlib
 node_id = open("used-ids").read().split()[-1]
-(path,) = glob.glob(f"storage/ids/{node_id}/data/stream-segments/*/wal/entity:*/0.wal")
-data, position, payloads = open(path, "rb").read(), 0, []
-while position < len(data):
-    end = position + 24 + struct.unpack_from(">I", data, position)[0]
-    payloads.append(data[position + 24 : end])
-    position = end
-payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(2000)] * 15_000
-with open(path, "wb") as log:
-    for offset, payload in enumerate(payloads):
-        place = struct.pack(">QQ", offset, int(sys.argv[1]))
-        crc = struct.pack(">I", zlib.crc32(place + payload))
-        log.write(struct.pack(">I", len(payload)) + place + crc + payload)
+logs = f"storage/ids/{node_id}/data/stream-segments/*/wal"
+for path in glob.glob(f"{logs}/entity:*/0.wal") + glob.glob(f"{logs}/org.example:audit:*/0.wal"):
+    data, position, payloads = open(path, "rb").read(), 0, []
+    while position < len(data):
+        end = position + 24 + struct.unpack_from(">I", data, position)[0]
+        payloads.append(data[position + 24 : end])
+        position = end
+    payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 15_000
+    with open(path, "wb") as log:
+        for offset, payload in enumerate(payloads):
+            place = struct.pack(">QQ", offset, int(sys.argv[1]))
+            crc = struct.pack(">I", zlib.crc32(place + payload))
+            log.write(struct.pack(">I", len(payload)) + place + crc + payload)
 """
 HAS_FLOOR = (
     "cd /var/lib/aether; cd storage/ids/$(tail -n 1 used-ids)/data/stream-segments/*/snapshots"

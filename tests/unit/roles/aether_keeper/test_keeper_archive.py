@@ -13,6 +13,7 @@ import sqlite3
 import urllib.error
 import urllib.request
 from contextlib import closing
+from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.admin_key import archive_key
@@ -27,7 +28,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.archive.index im
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.processes import ORIGIN
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import launcher_files
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from support.files.node_logs import EVENTS, ORDERS, Node, declaration, fold, folder_of, upsert
+from support.files.node_logs import (
+    EVENTS,
+    ORDERS,
+    Node,
+    backup,
+    declaration,
+    fold,
+    folder_of,
+    upsert,
+)
 
 SECRET = "the secret of these tests"
 OF_ORDERS = Place(folder_of(ORDERS), 0)
@@ -129,6 +139,27 @@ def test_a_keeper_gets_what_it_has_missed_from_another_one(hosts, logs):
     index = archive.own.follow()
     assert [(copy.end, copy.has_gap) for copy in index.copies] == [(7, False)]
     assert list(index.about.declared.streams) == [ORDERS]
+
+
+def test_a_founder_creates_the_streams_of_the_api_again(hosts, logs):
+    from aether.archive.declarations import read_backup
+    from aether.archive.index import About
+    from aether.archive.processes import Origin, Process
+    from aether.operations.data.copy_reading import read_copies
+
+    names = [f"org.example:{name}:1.0.0" for name in ("audit", "deleted", "of-a-slice")]
+    entries = [declaration(name, partitions=2) for name in names]
+    declared = read_backup(backup(*entries))
+    of_api = {"most_records": 10_000, "most_bytes": 4 * 2**20, "most_milliseconds": 3_600_000}
+    declared.streams.update({n: replace(declared.streams[n], **of_api) for n in names[:2]})
+    Process(hosts.folder / "n1-data", "n1-1").note_origin(Origin(About(7, declared), ""))
+    keeper = hosts.keepers["n1"]
+    present = read_backup(backup(entries[0], entries[2]))
+    keeper.archive.own.index = replace(keeper.archive.own.index, about=About(7, present))
+    with keeper.host.connect() as session:
+        keeper.archive.care._enter_streams(session)
+        created = read_copies(session, session.look()).partitions
+    assert [each.stream for each in created] == [names[0]] * 2
 
 
 def test_a_damaged_archive_is_built_anew(hosts, logs):

@@ -30,8 +30,7 @@ def founder(monkeypatch):
         return SimpleNamespace(findings=lambda: found.findings, unused=found.unused)
 
     monkeypatch.setattr(data_watch, "read_copies", read_copies)
-    monkeypatch.setattr(data_watch.DataWatch, "_has_seed", lambda _self: True)
-    watch = data_watch.DataWatch(SimpleNamespace(me="n1"))
+    watch = data_watch.DataWatch(SimpleNamespace(me="n1", seeded_streams=lambda: ["orders"]))
     found.is_loading = lambda run="1": watch.is_loading(SimpleNamespace(look=lambda: look), run)
     return found
 

@@ -23,6 +23,7 @@ def site(tmp_path):
 
     for name in ("site", "other", "shop-1"):
         (tmp_path / name).mkdir()
+    (tmp_path / "shop-1" / "manifest.json").touch()
     newest = SimpleNamespace(path=str(tmp_path / "shop-1"))
     shelf = SimpleNamespace(copy=newest, folder=str(tmp_path))
     config = SimpleNamespace(copy=str(tmp_path / "site"))
@@ -82,6 +83,6 @@ def test_a_keeper_does_nothing_for_another_release(program, tmp_path, shown_by, 
     trouble = Trouble("release", f"It runs Aether {version}.")
     own = View("http://n1", "n1", trouble=Trouble("down", "") if shown_by == "jar" else trouble)
     config = SimpleNamespace(member="n1", folder=str(tmp_path), cluster="shop", versions=5, jar=jar)
-    vars(config).update(data=str(tmp_path), options={"endpoints": [], "members": []}, port=8095)
+    vars(config).update(data=str(tmp_path), options={"endpoints": ["n1=http://n1"]}, port=8095)
     with pytest.raises(program.AetherError, match=f"{version}.*leaves it alone"):
         program.Keeper(config).tend(None, Look(("n1",), (own,)), True)
