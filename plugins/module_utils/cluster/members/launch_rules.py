@@ -142,9 +142,9 @@ def has_seat(node_id: str, reports: Collection[Report]) -> bool:
 
 
 def is_alone(node_id: str, reports: Collection[Report]) -> bool:
-    """Tell whether this process answers, and none that is in a cluster does."""
+    """Tell whether this process answers, and none with a seat does."""
     answers = any(report.id == node_id for report in reports)
-    return answers and not any(report.voters for report in reports)
+    return answers and not any(report.id in report.voters for report in reports)
 
 
 def survives_end_of(node_id: str, reports: Collection[Report]) -> bool:
