@@ -117,7 +117,7 @@ class Archiver:
             "partitions": len(copies),
             "records": sum(c.end - c.first for c in copies if not c.place.is_of_keyspace),
             "behind_seconds": round(time.monotonic() - self._level_at, 1),
-            "trouble": self._trouble,
+            "trouble": "" if needs_restart else self._trouble,
             "needs_restart": needs_restart,
             "refusal": self.refusal,
         }
