@@ -26,6 +26,8 @@ HEADER_LINES = 7
 STREAM_KEY = "stream-config/"
 SYSTEM, KEYSPACE, TOPIC = "system:", "entity:", "topic:"
 EVICTS_BY_ALL_LIMITS = 0
+# Bytes. The next release starts no slice whose keyspace is declared with another size than its own.
+LARGEST_ENTITY, LARGEST_ENTITY_OF_NEXT = 4 * 2**20, 2**20
 UNKNOWN = "Aether's backup has a format that this collection does not know. Upgrade the collection."
 
 
@@ -154,6 +156,9 @@ def _value_for(stream: Declaration, next_release: bool) -> str:
     if stream.is_of_next_release == next_release:
         return stream.value
     tokens = _tokens(stream.value)
+    if stream.name.startswith(KEYSPACE):
+        place = [token.kind for token in tokens].index(codec.CONSISTENCY) - 1
+        tokens[place] = Token(LONG, LARGEST_ENTITY_OF_NEXT if next_release else LARGEST_ENTITY)
     return _value(list(_upgraded(tokens) if next_release else _downgraded(tokens)))
 
 

@@ -92,9 +92,10 @@ def _int(value):
 def declaration(name, partitions=1, copies=3, confirmations=2, most_records=100_000, life=LIFE):
     """Return the entry of a stream in the backup of 1.0.0-rc4."""
     retention = b"\xc3\x05" + _long(most_records) + _long(LARGEST) * 2 + b"\xc2\x05\x01" + b"\x01"
+    largest = 4 * 2**20 if name.startswith("entity:") else 2**20
     fields = [
         *(b"\xef\x0c", b"\xc6\x05", _text(name), _int(partitions), retention, _text("earliest")),
-        *(_long(2**20), b"\xc0\x05\x00", _int(copies), _int(confirmations), b"\xc5\x05\x00"),
+        *(_long(largest), b"\xc0\x05\x00", _int(copies), _int(confirmations), b"\xc5\x05\x00"),
         *(b"\x01", _long(life), _long(1_800_000_000_000)),
     ]
     return f"{base64.b64encode(b''.join(fields)).decode()} stream-config/{name}"

@@ -6,6 +6,9 @@
 
 from __future__ import annotations
 
+import base64
+import struct
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.declarations import (
     backup_text,
@@ -31,6 +34,12 @@ def test_an_upgrade_and_its_rollback_keep_the_declarations():
     events = upgraded.streams[EVENTS]
     assert (events.is_of_next_release, events.life, events.confirmations) == (True, LIFE, 3)
     assert backup_text(upgraded, for_next_release=False) == backup(*STREAMS)
+
+
+def test_a_keyspace_gets_the_largest_entity_of_the_next_release():
+    upgraded = read_backup(backup_text(read_backup(backup(*STREAMS)), for_next_release=True))
+    value = base64.b64decode(upgraded.streams[ORDERS].value)
+    assert b"earliest" + struct.pack(">Bq", 14, 2**20) in value
 
 
 @pytest.mark.parametrize("length", [0, 10, 200, -1])
