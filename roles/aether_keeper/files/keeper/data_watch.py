@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import time
+
 from aether.basics.waiting import Lasting
 from aether.cluster.look import Look
 from aether.operations.data.copy_reading import read_copies
@@ -13,6 +15,7 @@ from aether.operations.session import Session
 
 from .host import Host
 
+PAUSE = 2.0  # seconds; the nodes need their processors for the logs
 GIVES_UP_AFTER = 120.0  # seconds; one broken partition must not keep the traffic from the others
 REGISTERS_WITHIN = 8.0  # seconds after the start of its slice, until Aether lists a keyspace
 YOUNG = 600  # seconds of uptime; a keeper that starts later holds nothing back
@@ -26,6 +29,7 @@ class DataWatch:
         self._run = self._ended_in = ""
         self._loading = Lasting()
         self._slices_run = Lasting()
+        self._ask_again_at = float("-inf")
 
     def is_loading(self, session: Session, run: str) -> bool:
         """Ask the owners, which also makes them serve."""
@@ -34,6 +38,8 @@ class DataWatch:
             self._loading, self._slices_run = Lasting(), Lasting()
         if run == self._ended_in:
             return False
+        if time.monotonic() < self._ask_again_at:
+            return True
         look = session.look() if self._host.seeded_streams() else None
         own = look and look.view(self._host.me)
         if look and own and (own.uptime or 0) < YOUNG:
@@ -41,6 +47,7 @@ class DataWatch:
                 return False
             is_overdue = self._loading.has_lasted(True, GIVES_UP_AFTER)
             if self._lacks_data(session, look) and not is_overdue:
+                self._ask_again_at = time.monotonic() + PAUSE
                 return True
         self._ended_in = run
         return False

@@ -154,7 +154,7 @@ class Client:
     def _set_timer(self, connection: Connection, entity: Entity) -> None:
         seconds = self._chance.randint(*TIMER_SECONDS)
         entity.timer = Timer(time.time() + seconds)
-        body = {"orderId": entity.key, "delayMillis": seconds * 1000}
+        body = {"orderId": entity.key, "delayMillis": seconds * 1000, "token": ""}
         answer = connection.post("entity/schedule-timer", body)
         is_acknowledged = answer.fields.get("outcome") == "scheduled"
         if self._count("entities", f"timer of {entity.key}", is_acknowledged, answer):

@@ -31,7 +31,12 @@ def founder(monkeypatch):
 
     monkeypatch.setattr(data_watch, "read_copies", read_copies)
     watch = data_watch.DataWatch(SimpleNamespace(me="n1", seeded_streams=lambda: ["orders"]))
-    found.is_loading = lambda run="1": watch.is_loading(SimpleNamespace(look=lambda: look), run)
+
+    def is_loading(run="1"):
+        time.sleep(data_watch.PAUSE + 0.1)
+        return watch.is_loading(SimpleNamespace(look=lambda: look), run)
+
+    found.is_loading = is_loading
     return found
 
 
