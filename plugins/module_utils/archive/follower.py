@@ -84,8 +84,7 @@ class Follower:
         """Fold the older records of a keyspace, or drop those that a stream no longer retains."""
         copy = self.store.copies[place]
         stream = self.store.about.declared.by_folder.get(place.folder)
-        is_crowded = self.store.size() > LARGEST // 2
-        first = first_to_keep(self.store, copy, stream, int(time.time() * 1000), is_crowded)
+        first = first_to_keep(self.store, copy, stream, int(time.time() * 1000))
         if first > copy.first:
             self.store.drop_before(place, first)
 

@@ -16,10 +16,12 @@ UNFOLDED_BYTES = 2**20
 SEALED_FOR = 24 * 3600 * 1000  # milliseconds; Aether serves records that long, whatever is declared
 
 
-def first_to_keep(
-    store: Store, copy: Copy, stream: Declaration | None, now: int, is_crowded: bool
-) -> int:
-    """Return the first offset to keep. ``is_crowded``: keep only what the stream declares."""
+def first_to_keep(store: Store, copy: Copy, stream: Declaration | None, now: int) -> int:
+    """Return the first offset to keep.
+
+    More records or bytes than a stream declares would not fit into the ring of a new node, which
+    then seals them one by one into the heaps of all members.
+    """
     if copy.place.is_of_keyspace:
         return _first_unfolded(copy)
     if stream is None:
@@ -28,14 +30,12 @@ def first_to_keep(
     size = copy.size
     exceeds = all if stream.needs_all_limits else any
     for record in store.records(copy.place):
-        age = now - record.milliseconds
         limits = (
             copy.end - record.offset > stream.most_records,
             size > stream.most_bytes,
-            age > stream.most_milliseconds,
+            now - record.milliseconds > max(stream.most_milliseconds, SEALED_FOR),
         )
-        is_served = age < SEALED_FOR and not is_crowded
-        if is_served or record.offset >= unread or not exceeds(limits):
+        if record.offset >= unread or not exceeds(limits):
             return record.offset
         size -= len(record.payload)
     return copy.end

@@ -89,9 +89,18 @@ def _int(value):
     return struct.pack(">Bi", 13, value)
 
 
-def declaration(name, partitions=1, copies=3, confirmations=2, most_records=100_000, life=LIFE):
+def declaration(
+    name,
+    partitions=1,
+    copies=3,
+    confirmations=2,
+    most_records=100_000,
+    most_milliseconds=LARGEST,
+    life=LIFE,
+):
     """Return the entry of a stream in the backup of 1.0.0-rc4."""
-    retention = b"\xc3\x05" + _long(most_records) + _long(LARGEST) * 2 + b"\xc2\x05\x01" + b"\x01"
+    limits = _long(most_records) + _long(LARGEST) + _long(most_milliseconds)
+    retention = b"\xc3\x05" + limits + b"\xc2\x05\x01" + b"\x01"
     largest = 4 * 2**20 if name.startswith("entity:") else 2**20
     fields = [
         *(b"\xef\x0c", b"\xc6\x05", _text(name), _int(partitions), retention, _text("earliest")),

@@ -22,7 +22,7 @@ SCRIPT = "opt/older.py"
 TWO_DAYS = 2 * 86400
 DELETES_WITHIN = 420  # seconds; Aether looks for old records every five minutes
 # It gives an old date to the records of the first partition of entities, and of the stream from the
-# API. Then it adds 15,000 changes of another key to each.
+# API. Then it changes another key 15,000 times.
 OLDER = """
 import glob, struct, sys, zlib
 node_id = open("used-ids").read().split()[-1]
@@ -33,7 +33,8 @@ for path in glob.glob(f"{logs}/entity:*/0.wal") + glob.glob(f"{logs}/org.example
         end = position + 24 + struct.unpack_from(">I", data, position)[0]
         payloads.append(data[position + 24 : end])
         position = end
-    payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 15_000
+    if "entity:" in path:
+        payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 15_000
     with open(path, "wb") as log:
         for offset, payload in enumerate(payloads):
             place = struct.pack(">QQ", offset, int(sys.argv[1]))

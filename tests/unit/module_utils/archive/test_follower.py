@@ -169,9 +169,11 @@ def test_a_stream_begins_where_aether_has_deleted_and_keeps_its_offsets(keeper, 
     assert keeper.events() == [(2, b"c")]
 
 
-@pytest.mark.parametrize("is_old, kept", [(True, [3, 4]), (False, [0, 1, 2, 3, 4])])
-def test_a_stream_keeps_its_retention_and_the_last_day(keeper, node, is_old, kept):
-    node.declare(declaration(EVENTS, most_records=2))
+@pytest.mark.parametrize(
+    "is_old, most_records, kept", [(False, 2, [3, 4]), (False, 5, [0, 1, 2, 3, 4]), (True, 5, [])]
+)
+def test_a_stream_keeps_what_its_ring_holds_for_a_day(keeper, node, is_old, most_records, kept):
+    node.declare(declaration(EVENTS, most_records=most_records, most_milliseconds=0))
     log = node.log(EVENTS)
     log.milliseconds = 1000 if is_old else int(follower.time.time() * 1000)
     log.append(*[b"x"] * 5)
