@@ -12,16 +12,16 @@ from ..basics.files import replacing
 from .declarations import KEYSPACE, SYSTEM
 from .epochs import OLDEST, history_text
 from .processes import STORAGE_ID, Process
-from .segments import has_floors
+from .segments import has_sealed
 
 
 def inherit(predecessor: Process, successor: Process) -> bool:
     """Copy the files if the successor might get no copy of a partition, and tell whether it has.
 
-    That is so if Aether has deleted records, or if a keyspace has no owner because no slice uses
-    it. With the files, the successor fetches only the ends.
+    That is so if records are sealed, because the owner may have deleted its own, or if a keyspace
+    has no owner because no slice uses it. With the files, the successor fetches only the ends.
     """
-    if not (has_floors(predecessor.streams) or _has_idle_keyspace(predecessor)):
+    if not (has_sealed(predecessor.streams) or _has_idle_keyspace(predecessor)):
         return False
     files = {
         path: successor.streams / path.relative_to(predecessor.streams)

@@ -71,10 +71,10 @@ class Sealed:
             yield Record(offset, milliseconds, data[position - length : position])
 
 
-def has_floors(streams: Path) -> bool:
-    """Tell whether Aether has deleted records of any application."""
-    names = (name for name, _block in _references(streams) if name.startswith(f"{FLOORS}/"))
-    return any(not name.startswith(f"{FLOORS}/{SYSTEM}") for name in names)
+def has_sealed(streams: Path) -> bool:
+    """Tell whether the node has sealed records of any application, and maybe deleted them."""
+    names = (name.partition("/") for name, _block in _references(streams))
+    return any(k in (SEGMENTS, FLOORS) and not rest.startswith(SYSTEM) for k, _slash, rest in names)
 
 
 def _references(streams: Path) -> Iterator[tuple[str, str]]:

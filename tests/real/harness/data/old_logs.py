@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import time
 
-from .. import faults, nodes
+from .. import faults
 from ..bed import Bed
 from ..row import Row
 from .outages import cut_and_wait, fault_of_cut_logs, require_entities
@@ -73,7 +73,7 @@ def make_old(row: Row) -> None:
 
 
 def power_cut_with_old_log(row: Row) -> None:
-    """First a member crashes, and the keepers lose their archives. Only a checkpoint is left."""
+    """First a member crashes, and the keepers lose their archives, and so read the old files."""
     bed = row.bed
     row.wait_for(lambda: _fault_of_floors(bed))
     host, node_id = faults.victim(row)
@@ -89,5 +89,5 @@ def power_cut_with_old_log(row: Row) -> None:
 
 def _fault_of_floors(bed: Bed) -> str:
     hosts = bed.state.members.values()
-    count = sum(bool(bed.pool.exec(h, "sh", "-c", HAS_FLOOR, check=False).stdout) for h in hosts)
-    return f"Aether has deleted from {count} copies of the log" if count < nodes.COPIES else ""
+    floors = [bed.pool.exec(host, "sh", "-c", HAS_FLOOR, check=False).stdout for host in hosts]
+    return "" if any(floors) else "the owner has deleted nothing from its log"

@@ -76,14 +76,16 @@ def test_a_joiner_has_neither_logs_nor_an_outdated_backup(prepare, tmp_path):
 
 
 @pytest.mark.parametrize(
-    "deletes, generation, inherits", [(True, 0, True), (False, 0, False), (True, 5, False)]
+    "sealed, deletes, generation, inherits",
+    [(1, True, 0, True), (1, False, 0, True), (0, False, 0, False), (1, True, 5, False)],
 )
 def test_a_joiner_inherits_only_logs_of_its_cluster_that_aether_cannot_rebuild(
-    prepare, tmp_path, deletes, generation, inherits
+    prepare, tmp_path, sealed, deletes, generation, inherits
 ):
     log = Node(tmp_path, "app-1-1", generation=None).log(EVENTS)
     log.append(b"a", b"b")
-    log.seal(1, deletes)
+    if sealed:
+        log.seal(sealed, deletes)
     assert prepare().prepare_joiner("app-1-2", FOUNDERS, generation) is inherits
     joiner = process(tmp_path, "app-1-2")
     logs = [read_log(joiner.log_of(place)) for place in joiner.places()]
