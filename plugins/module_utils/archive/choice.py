@@ -16,7 +16,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..cluster.data.copies import name_of_stream
-from .declarations import TOPIC, Declaration, Declarations
+from .declarations import KEYSPACE, TOPIC, Declaration, Declarations
 from .index import About, Copy, Cursor, Index, Place
 
 
@@ -126,7 +126,7 @@ def _undeclared(indexes: Mapping[str, Index], declared: Declarations) -> Iterato
 
 def repeats(stream: Declaration, copies: Sequence[Copy], about: About) -> Iterator[str]:
     """A new cluster has no cursors. A topic leaves out what is consumed, but a stream cannot."""
-    if stream.name.startswith(TOPIC):
+    if stream.name.startswith((TOPIC, KEYSPACE)):
         return
     read = [(copy, max(cursors)) for copy in copies if (cursors := about.offsets_in(copy.place))]
     count = sum(max(0, min(cursor, copy.end) - copy.first) for copy, cursor in read)
@@ -135,3 +135,5 @@ def repeats(stream: Declaration, copies: Sequence[Copy], about: About) -> Iterat
         yield f"The consumers of {name} get {count} records again."
     if any(copy.first for copy, _cursor in read):
         yield f"The offsets of {name} begin again at 0, because its consumers can only start there."
+    elif not all(copy.can_keep_offsets for copy in copies):
+        yield f"The offsets of {name} begin again at 0, because too few of its records are left."

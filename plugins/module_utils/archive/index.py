@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from .declarations import KEYSPACE, Declarations, stream_in
 from .epochs import Epoch, History, last_rank
 
+COMPARED = 1024  # so many last offsets of a new owner must be there, or no replica follows it
 GROUP_IS_GONE_AFTER = 600.0  # seconds in which the running cluster has not listed it
 
 
@@ -52,6 +53,11 @@ class Copy:
     def rank(self) -> tuple[tuple[int, ...], int]:
         """Aether's order of copies: the later epoch, and then the longer log."""
         return last_rank(self.history), self.end
+
+    @property
+    def can_keep_offsets(self) -> bool:
+        """Whether a new cluster would take writes to a log that begins at ``first``."""
+        return self.first <= max(0, self.end - COMPARED)
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Copy:

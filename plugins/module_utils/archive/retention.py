@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from .declarations import Declaration
-from .index import Copy
+from .declarations import TOPIC, Declaration
+from .index import COMPARED, Copy
 from .store import Store
 
 # A new owner may cut off the end of a log, so the last records of a keyspace are not folded.
@@ -26,7 +26,9 @@ def first_to_keep(store: Store, copy: Copy, stream: Declaration | None, now: int
         return _first_unfolded(copy)
     if stream is None:
         return copy.first
-    unread = min(store.about.offsets_in(copy.place), default=copy.end)
+    needed = min(store.about.offsets_in(copy.place), default=copy.end)
+    if not stream.name.startswith(TOPIC):  # twice as many, because a new owner may cut off the end
+        needed = min(needed, copy.end - 2 * COMPARED)
     size = copy.size
     exceeds = all if stream.needs_all_limits else any
     for record in store.records(copy.place):
@@ -35,7 +37,7 @@ def first_to_keep(store: Store, copy: Copy, stream: Declaration | None, now: int
             size > stream.most_bytes,
             now - record.milliseconds > max(stream.most_milliseconds, SEALED_FOR),
         )
-        if record.offset >= unread or not exceeds(limits):
+        if record.offset >= needed or not exceeds(limits):
             return record.offset
         size -= len(record.payload)
     return copy.end

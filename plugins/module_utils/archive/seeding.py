@@ -47,7 +47,7 @@ def write_logs(seed: Store, process: Process, is_next_release: bool) -> About:
         floor, records = _restored(seed, place)
         if floor:
             floors[place] = floor
-        if floor or count_restored(seed, place):
+        if count_restored(seed, place):
             _write_log(process.log_of(place), records)
     if floors:
         write_floors(process.streams, process.node_id, floors)
@@ -75,7 +75,8 @@ def _restored(seed: Store, place: Place) -> tuple[int, Iterable[Record]]:
         return 0, (Record(offset, seed.about.generation, payload) for offset, payload in parts)
     first = first_restored(seed, place)
     records = seed.records(place, first)
-    if place.stream.startswith(TOPIC) or seed.about.offsets_in(place):
+    has_consumers = place.stream.startswith(TOPIC) or seed.about.offsets_in(place)
+    if has_consumers or not seed.copies[place].can_keep_offsets:
         return 0, (record._replace(offset=offset) for record, offset in zip(records, count()))
     return first, records
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import uuid
 from typing import Any
 
 from .. import nodes
@@ -16,8 +17,8 @@ from .outages import cut_and_wait
 from .trial import trial_of
 
 STREAM = "/api/v1/streams/org.example/audit/1.0.0"
-BATCH = 50
-BATCHES = 4
+BATCH = 100
+FILLED = 10_100  # records; the archive keeps the last 10,000
 
 
 def power_cut_with_api_stream(row: Row) -> None:
@@ -26,12 +27,9 @@ def power_cut_with_api_stream(row: Row) -> None:
         first = trial.hosts[0]
         _post(bed, first, STREAM, {"partitions": 1})
         row.wait_for(lambda: nodes.fault_of_copies(bed))
-        written = {}
-        for batch in range(BATCHES):
-            records = [f"{row.log.stem} {batch}.{number}" for number in range(BATCH)]
-            answer = _post(bed, first, f"{STREAM}/publish-batch", [{"data": r} for r in records])
-            for record, outcome in zip(records, answer["outcomes"]):
-                written[outcome["offset"]] = record
+        written = _publish(bed, first)
+        while max(written) < FILLED:
+            written = _publish(bed, first)
         row.figures["first_offset"] = min(written)
         cut_and_wait(trial)
         path = f"{STREAM}/events?fromOffset={min(written)}&maxEvents={len(written)}"
@@ -42,6 +40,13 @@ def power_cut_with_api_stream(row: Row) -> None:
         offset = _post(bed, first, f"{STREAM}/publish", {"data": "next"})["offset"]
         if offset != max(written) + 1:
             row.faults.append(f"the record after {max(written)} has the offset {offset}")
+
+
+def _publish(bed: Bed, host: str) -> dict[int, str]:
+    """Write a batch, and return its records by their offsets."""
+    records = [uuid.uuid4().hex for _record in range(BATCH)]
+    answer = _post(bed, host, f"{STREAM}/publish-batch", [{"data": data} for data in records])
+    return {outcome["offset"]: data for data, outcome in zip(records, answer["outcomes"])}
 
 
 def _post(bed: Bed, host: str, path: str, body: Any) -> Any:

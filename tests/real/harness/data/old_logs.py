@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import time
 
-from .. import faults
 from ..bed import Bed
 from ..row import Row
 from .outages import cut_and_wait, fault_of_cut_logs, require_entities
@@ -21,25 +20,22 @@ DROP_IN = "etc/systemd/system/aether.service.d/older.conf"
 SCRIPT = "opt/older.py"
 TWO_DAYS = 2 * 86400
 DELETES_WITHIN = 420  # seconds; Aether looks for old records every five minutes
-# It gives an old date to the records of the first partition of entities, and of the stream from the
-# API. Then it changes another key 15,000 times.
+# It gives the first partition's entities an old date, and then changes another key 15,000 times.
 OLDER = """
 import glob, struct, sys, zlib
 node_id = open("used-ids").read().split()[-1]
-logs = f"storage/ids/{node_id}/data/stream-segments/*/wal"
-for path in glob.glob(f"{logs}/entity:*/0.wal") + glob.glob(f"{logs}/org.example:audit:*/0.wal"):
-    data, position, payloads = open(path, "rb").read(), 0, []
-    while position < len(data):
-        end = position + 24 + struct.unpack_from(">I", data, position)[0]
-        payloads.append(data[position + 24 : end])
-        position = end
-    if "entity:" in path:
-        payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 15_000
-    with open(path, "wb") as log:
-        for offset, payload in enumerate(payloads):
-            place = struct.pack(">QQ", offset, int(sys.argv[1]))
-            crc = struct.pack(">I", zlib.crc32(place + payload))
-            log.write(struct.pack(">I", len(payload)) + place + crc + payload)
+(path,) = glob.glob(f"storage/ids/{node_id}/data/stream-segments/*/wal/entity:*/0.wal")
+data, position, payloads = open(path, "rb").read(), 0, []
+while position < len(data):
+    end = position + 24 + struct.unpack_from(">I", data, position)[0]
+    payloads.append(data[position + 24 : end])
+    position = end
+payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 15_000
+with open(path, "wb") as log:
+    for offset, payload in enumerate(payloads):
+        place = struct.pack(">QQ", offset, int(sys.argv[1]))
+        crc = struct.pack(">I", zlib.crc32(place + payload))
+        log.write(struct.pack(">I", len(payload)) + place + crc + payload)
 """
 HAS_FLOOR = (
     "cd /var/lib/aether; cd storage/ids/$(tail -n 1 used-ids)/data/stream-segments/*/snapshots"
@@ -73,14 +69,9 @@ def make_old(row: Row) -> None:
 
 
 def power_cut_with_old_log(row: Row) -> None:
-    """First a member crashes, and the keepers lose their archives, and so read the old files."""
+    """The keepers first lose their archives, and so read sealed records or a checkpoint."""
     bed = row.bed
     row.wait_for(lambda: _fault_of_floors(bed))
-    host, node_id = faults.victim(row)
-    faults.kill_node(bed, host)
-    with row.timed("old_copy_back_after"):
-        row.wait_for(lambda: faults.fault_of_return(bed, host, node_id))
-        row.wait_until_whole()
     for host in bed.state.members.values():
         bed.pool.exec(host, "sh", "-c", WITHOUT_ARCHIVE)
     with trial_of(row) as trial:

@@ -170,15 +170,16 @@ def test_a_stream_begins_where_aether_has_deleted_and_keeps_its_offsets(keeper, 
 
 
 @pytest.mark.parametrize(
-    "is_old, most_records, kept", [(False, 2, [3, 4]), (False, 5, [0, 1, 2, 3, 4]), (True, 5, [])]
+    "is_old, most_records, kept",
+    [(False, 2100, 2100), (False, 9000, 2200), (False, 2, 2048), (True, 9000, 2048)],
 )
 def test_a_stream_keeps_what_its_ring_holds_for_a_day(keeper, node, is_old, most_records, kept):
     node.declare(declaration(EVENTS, most_records=most_records, most_milliseconds=0))
     log = node.log(EVENTS)
     log.milliseconds = 1000 if is_old else int(follower.time.time() * 1000)
-    log.append(*[b"x"] * 5)
+    log.append(*[b"x"] * 2200)
     keeper.follow()
-    assert [offset for offset, _payload in keeper.events()] == kept
+    assert [offset for offset, _payload in keeper.events()] == list(range(2200 - kept, 2200))
 
 
 def test_an_empty_log_without_a_declaration_is_no_data(keeper, node):

@@ -117,11 +117,21 @@ def test_a_topic_leaves_out_what_every_group_has_consumed(cluster):
 
 
 def test_a_stream_keeps_its_offsets(cluster):
-    for log in cluster.write(EVENTS, b"a", b"b", b"c"):
+    for log in cluster.write(EVENTS, b"a", b"b", *[b"c"] * 1024):
         log.seal(2, deletes=True)
-    assert cluster.found()[EVENTS] == [(2, b"c")]
+    assert cluster.found()[EVENTS] == [(offset, b"c") for offset in range(2, 1026)]
     snapshot = (cluster.founder.streams / "snapshots/snapshot-000001.dat").read_text()
     assert f"\nstream-floors/{folder_of(EVENTS)}/0/1|" in snapshot
+
+
+@pytest.mark.parametrize("left", [0, 1, 1023])
+def test_a_stream_with_too_few_records_for_a_replica_begins_again_with_consent(cluster, left):
+    for log in cluster.write(EVENTS, b"a", b"b", *[b"c"] * left):
+        log.seal(2, deletes=True)
+    with pytest.raises(AetherError, match=r"The offsets of the stream .* begin again at 0"):
+        cluster.seed()
+    found = cluster.found(allow_data_loss=True).get(EVENTS, [])
+    assert found == [(offset, b"c") for offset in range(left)]
 
 
 def test_too_few_hosts_need_consent_and_no_founder_gets_a_file(cluster):

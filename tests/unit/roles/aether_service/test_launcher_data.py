@@ -12,7 +12,19 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from support.files.node_logs import EVENTS, ORDERS, Node, backup, declaration, folder_of, read_log
+from ansible_collections.pragmatica.aether.plugins.module_utils.archive.declarations import (
+    read_backup,
+)
+from support.files.node_logs import (
+    EVENTS,
+    LIFE,
+    ORDERS,
+    Node,
+    backup,
+    declaration,
+    folder_of,
+    read_log,
+)
 from support.hosts.launched_hosts import simulated_launcher
 
 STORED = Path(__file__).parents[3] / "stored/archive-1.sqlite.gz"
@@ -47,7 +59,7 @@ def test_a_founder_gets_the_logs_and_a_backup_that_declares_them(prepare, tmp_pa
     assert prepare().prepare_founder("app-1-2", FOUNDERS) == 2
     founder = process(tmp_path, "app-1-2")
     assert read_log(founder.streams / "wal" / folder_of(EVENTS) / "0.wal") == [(0, b"a"), (1, b"b")]
-    assert declaration(ORDERS) in committed(tmp_path / "storage/backup")
+    assert read_backup(committed(tmp_path / "storage/backup")).streams[ORDERS].life == LIFE
     about = founder.origin().about
     assert about.generation > 0
     assert (ORDERS in about.declared.streams, about.members) == (True, FOUNDERS)
@@ -58,7 +70,7 @@ def test_a_users_backup_that_lacks_the_streams_gets_them(prepare, tmp_path):
     (tmp_path / "mine/kv-backup").mkdir(parents=True)
     (tmp_path / "mine/kv-backup/kv-backup.txt").write_text(backup(declaration(ORDERS, life=1)))
     prepare("mine").prepare_founder("app-1-2", FOUNDERS)
-    assert declaration(ORDERS) in committed(tmp_path / "mine")
+    assert read_backup(committed(tmp_path / "mine")).streams[ORDERS].life == LIFE
 
 
 def test_a_user_who_wants_a_fresh_cluster_gets_no_logs(prepare, tmp_path):
