@@ -34,6 +34,11 @@ class Sealed:
         for name, block in _references(streams):
             self._note(place, name, block)
 
+    @property
+    def end(self) -> int:
+        """The offset after the last sealed or deleted record."""
+        return max([self.floor, *(last + 1 for _first, last, _block in self._blocks)])
+
     def _note(self, place: Place, name: str, block: str) -> None:
         prefix, _slash, offsets = name.rpartition("/")
         if prefix == _prefix(FLOORS, place):

@@ -72,7 +72,8 @@ class Tail:
             start = 0
         if self._last and start <= self._last[1].offset:
             self._last = None
-        for batch in _batches(self._from(start, self._new_records(file, size), history)):
+        records = self._from(start, self._new_records(file, size), history)
+        for batch in _batches(records if size else self._sealed_from(start, history)):
             if self._history() != history:
                 self._last = None
                 return False
@@ -112,6 +113,11 @@ class Tail:
             if record.offset == start:
                 start += 1
                 yield record
+
+    def _sealed_from(self, start: int, history: History) -> Iterator[Record]:
+        """Yield the records of a log from which Aether has cut all."""
+        following = Record(Sealed(self._process.streams, self._place).end, 0, b"")
+        return (each for each in self._from(start, [following], history) if each is not following)
 
     def _skip_deleted(self, start: int, floor: int, history: History) -> int:
         """Go on after the records that Aether has deleted, and return the next offset.

@@ -182,6 +182,14 @@ def test_a_stream_keeps_what_its_ring_holds_for_a_day(keeper, node, is_old, most
     assert [offset for offset, _payload in keeper.events()] == list(range(2200 - kept, 2200))
 
 
+def test_a_log_from_which_all_is_cut_is_read_from_its_sealed_records(keeper, node):
+    log = node.log(EVENTS)
+    log.append(b"a", b"b")
+    log.seal(2)
+    keeper.follow()
+    assert keeper.events() == [(0, b"a"), (1, b"b")]
+
+
 def test_an_empty_log_without_a_declaration_is_no_data(keeper, node):
     log = node.log("entity:other")
     assert keeper.follow().copies == ()
