@@ -60,7 +60,7 @@
 # The three founders, or the first two nodes of a growth. They wait for each other, so this saves
 # time. Further members join in the next play.
 - name: Start the nodes that get their seats together
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=true) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -68,6 +68,7 @@
   become: true
   max_fail_percentage: 0
   vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=true) }}"
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     # The keepers' disks may have outlasted those of the nodes.
@@ -98,7 +99,7 @@
 
 # In the order of the plan. The play stops at the first host that fails or is unreachable.
 - name: Change the members, one at a time
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=false) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -107,6 +108,7 @@
   serial: 1
   max_fail_percentage: 0
   vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=false) }}"
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Check the quorum, change the member, and check the quorum again
@@ -117,7 +119,7 @@
 
 # A node that hangs is stopped above, and starts here. A member may also resize, and then restart.
 - name: Change the members that need a second step
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(2, anew=false) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -126,6 +128,7 @@
   serial: 1
   max_fail_percentage: 0
   vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned(2, anew=false) }}"
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Check the quorum, and carry out the host's step

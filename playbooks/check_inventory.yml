@@ -17,7 +17,8 @@
   gather_facts: false
   tags: always
   vars:
-    aether__nodes: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
+    aether__group_hosts: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
+    aether__nodes: "{{ aether__group_hosts if aether__hosts | default(true) else [] }}"
     aether__is_part: "{{ aether__stage is defined or (aether__ends_change is defined and aether_change is defined) }}"
     aether__needs_all: "{{ aether_change is defined or aether__new_hosts is defined }}"
   tasks:

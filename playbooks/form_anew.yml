@@ -5,7 +5,7 @@
 # Part of change_members.yml, for plans that stop all nodes: stop them, start them as a new cluster, put the state back.
 # If that fails, the former release and configuration come back. For other plans these plays have no hosts.
 - name: Stop every node
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -13,6 +13,8 @@
   become: true
   max_fail_percentage: 0
   vars_files: [vars/saving.yml, vars/full_restart.yml]
+  vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"
   tasks:
     - name: End this play if the cluster has formed anew already
       ansible.builtin.meta: end_play
@@ -130,13 +132,15 @@
 
 # Without max_fail_percentage: with it, a failed task with run_once would end the run despite the rescue.
 - name: Work on the hosts while all nodes are stopped
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
   become: true
   vars_files: [vars/saving.yml, vars/full_restart.yml]
+  vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"
   tasks:
     # Each task adds to the downtime.
     - name: End this play after a failure, or if no work is left
@@ -180,7 +184,7 @@
           ansible.builtin.meta: clear_host_errors
 
 - name: Start the nodes of the new cluster
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(1, anew=true) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -189,6 +193,8 @@
   serial: [3, 1]  # the founders wait for each other, and the others join one at a time
   max_fail_percentage: 0
   vars_files: [vars/saving.yml, vars/full_restart.yml]
+  vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned(1, anew=true) }}"
   tasks:
     - name: End this play after a failure
       ansible.builtin.meta: end_play
@@ -204,13 +210,15 @@
       rescue: *note_the_failure
 
 - name: Restore the state
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"
+  hosts: "{{ aether__of_plan if aether__hosts | default(true) else [] }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
   max_fail_percentage: 0
   vars_files: [vars/saving.yml, vars/full_restart.yml]
+  vars:
+    aether__of_plan: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"
   tasks:
     - name: Bring the state into the new cluster
       when: lookup('pragmatica.aether._gate', 'restores_state')

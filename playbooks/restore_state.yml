@@ -51,6 +51,7 @@
       run_once: true
       when: aether__data.lines is truthy
 
+# Without hosts, none of its plays runs.
 - name: Restart the cluster with the saved data
   ansible.builtin.import_playbook: change_members.yml
   vars:
@@ -61,7 +62,6 @@
     aether__compared: "{{ aether__their_variables | map(attribute='aether__data', default={}) }}"
     aether__saved_data: "{{ aether__compared | map(attribute='path', default='') | select | first | default('') }}"
     aether__hosts: "{{ aether__restored_hosts if aether__saved_data else [] }}"
-  when: aether__saved_data is truthy
 
 - name: Restore the state
   hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"

@@ -171,7 +171,7 @@ def _old_node_still_serves(inventory: Inventory, run: RunState, replaced: str) -
     return bool(run.own.old_host_inspection.get("active")) and not successor_runs
 
 
-def _confirmation(plan: RegisteredPlan, variables: Variables, cluster: str) -> str:
+def _confirmation(plan: RegisteredPlan, variables: HostVariables, cluster: str) -> str:
     if not plan.steps:
         return ""
     if plan.change == "remove":

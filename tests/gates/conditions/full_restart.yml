@@ -142,9 +142,6 @@ playbooks/restore_state.yml:
   Show what happens to the data:
     runs: {aether__data.lines: [The cluster restarts with the saved data.]}
     skips: {aether__data.lines: []}
-  Restart the cluster with the saved data:
-    runs: {aether__saved_data: /backup/shop-7}
-    skips: {aether__saved_data: ''}
   Look for saved states on the hosts:
     runs:
       - aether_state_path: null

@@ -123,7 +123,8 @@ class Hosts:
             self.restarted(node)
         config = self.config_of(node)
         keeper = self.keepers[node] = self.program.Keeper(config)
-        self.servers[node] = self.program.Server(keeper.host, keeper.archive)
+        archive = [keeper.archive] if hasattr(keeper, "archive") else []  # not in earlier releases
+        self.servers[node] = self.program.Server(keeper.host, *archive)
         serve = self.servers[node].serve_forever
         threading.Thread(target=serve, args=(0.02,), daemon=True).start()
 

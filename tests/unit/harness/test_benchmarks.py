@@ -20,7 +20,8 @@ ROOT = Path(__file__).resolve().parents[3]
 
 
 def test_the_benchmarks_find_what_they_import():
-    assert run_python("import run; print(*run.BENCHMARKS)").split() == ["playbooks", "many-jars"]
+    names = run_python("import run; print(*run.BENCHMARKS)").split()
+    assert names == ["playbooks", "many-jars", "archive"]
 
 
 def test_a_profile_sums_tasks_by_name_and_accounts_for_every_second(tmp_path):
