@@ -35,10 +35,9 @@ ARGUMENT_SPEC: Data = {
 
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``refused``, ``archive``."""
+    operation = {"seeded": seed, "saved": save, "compared": compare}[params["state"]]
     try:
-        return {"seeded": seed, "saved": save, "compared": compare}[params["state"]](
-            params, session
-        )
+        return operation(params, session)
     except OSError as error:
         text = f"The data cannot be taken from its archive: {str(error).rstrip('.')}."
         raise AetherError("archive", text) from None
@@ -58,12 +57,13 @@ def seed(params: Options, session: Session) -> Data:
         raise refused(refusals)
     with tempfile.TemporaryDirectory(dir=session.folder) as folder:
         packed = Path(folder, DATA)
-        with packing(packed) as store, _saved_archive(params, archives) as of_file:
-            assemble(
-                of_file.choice_of_cluster() if of_file else archives.choice, archives.fetch, store
-            )
-            if of_file:
-                of_file.add_to(store)
+        with packing(packed) as store:
+            if params["path"]:
+                with _saved_archive(params, archives) as of_file:
+                    assemble(of_file.choice_of_cluster(), archives.fetch, store)
+                    of_file.add_to(store)
+            else:
+                assemble(archives.choice, archives.fetch, store)
             lines = [f"The new cluster gets {describe(store)}."] if store.copies else []
         sha1 = checksum_of(packed, "sha1")
         done = session.disks.send(params["founders"], "store_seed", {DATA: packed}, sha1=sha1)
@@ -97,7 +97,6 @@ def compare(params: Options, session: Session) -> Data:
     if not params["path"]:
         return {"changed": False, "lines": [], "path": ""}
     with _saved_archive(params, HostArchives(session)) as of_file:
-        assert of_file
         loss = DataLoss((), params["allow_data_loss"], of_file.repeated())
         if refusals := loss.refusals():
             raise refused(refusals)
@@ -109,10 +108,7 @@ def compare(params: Options, session: Session) -> Data:
 
 
 @contextmanager
-def _saved_archive(params: Options, archives: HostArchives) -> Iterator[SavedArchive | None]:
-    if not params["path"]:
-        yield None
-        return
+def _saved_archive(params: Options, archives: HostArchives) -> Iterator[SavedArchive]:
     with unpacked(Path(params["path"])) as store:
         store.verify()
         yield SavedArchive(store, archives, params["allow_data_loss"])

@@ -31,7 +31,8 @@ class HostArchives:
 
     def fetch(self, member: str, places: Sequence[Place], target: Path) -> None:
         """Raises OSError."""
-        assert self._disks
+        if not self._disks:
+            raise OSError(f"the inventory lacks the host of {member}")
         size = sum(copy.size + copy.parts * USUAL_PART for copy in self.indexes[member].copies)
         wanted = [list(place) for place in places]
         done = self._disks.fetch(member, "export_archive", {"part": target}, size, places=wanted)
