@@ -123,7 +123,7 @@ def test_serial_plays_stop_on_a_failed_and_on_an_unreachable_host():
         actions = [step.action for step in forming_steps([f"n{n}" for n in range(size)], 1)]
         assert actions == ["form"] * 3 + ["join"] * (size - 3)
     for play in plays:
-        serial = [3, 1] if "planned(1, anew=true)" in play["hosts"] else 1
+        serial = [3, 1] if "planned(1, anew=true)" in str(play.get("vars")) else 1
         assert (play["serial"], play["max_fail_percentage"]) == (serial, 0), play["name"]
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import uuid
+from contextlib import suppress
 from typing import Any
 
 from .. import nodes
@@ -27,9 +28,15 @@ def power_cut_with_api_stream(row: Row) -> None:
         first = trial.hosts[0]
         _post(bed, first, STREAM, {"partitions": 1})
         row.wait_for(lambda: nodes.fault_of_copies(bed))
-        written = _publish(bed, first)
-        while max(written) < FILLED:
-            written = _publish(bed, first)
+        written: dict[int, str] = {}
+
+        def fill() -> str:
+            written.clear()
+            with suppress(RowFailed):  # a busy node answers too late
+                written.update(_publish(bed, first))
+            return "" if max(written, default=0) >= FILLED else "the stream is not full"
+
+        row.wait_for(fill, pause=0)
         row.figures["first_offset"] = min(written)
         cut_and_wait(trial)
         path = f"{STREAM}/events?fromOffset={min(written)}&maxEvents={len(written)}"
