@@ -39,7 +39,7 @@ SCHEMA = f"""
     COMMIT;
 """
 OF_RANGE = 'FROM records WHERE copy = ? AND "offset" >= ? AND "offset" < ?'
-CACHE_KIB = 32 * 1024
+CACHE_KIB = 24 * 1024  # a keeper that packs a seed has three archives open
 
 
 class Store:
