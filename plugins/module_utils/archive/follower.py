@@ -39,6 +39,11 @@ DISK_IS_FULL = (
 )
 
 
+def _is_of_generation(process: Process, generation: int) -> bool:
+    origin = process.origin()
+    return origin is not None and origin.about.generation == generation
+
+
 class Follower:
     """Its methods raise ArchiveError and OSError. After one, make a new follower."""
 
@@ -59,7 +64,7 @@ class Follower:
         self._enter(origin)
         self._read_declarations(origin)
         generation = origin.about.generation
-        ours = [p for p in processes if (o := p.origin()) and o.about.generation == generation]
+        ours = [process for process in processes if _is_of_generation(process, generation)]
         logs = [(process, place) for process in ours for place in self._places_of(process)]
         self._tails = {log: self._tails.get(log) or self._tail(*log) for log in logs}
         if time.monotonic() - self._gaps_tried_at > GAP_AGAIN_AFTER:

@@ -78,8 +78,11 @@ class Sealed:
 
 def has_sealed(streams: Path) -> bool:
     """Tell whether the node has sealed records of any application, and maybe deleted them."""
-    names = (name.partition("/") for name, _block in _references(streams))
-    return any(k in (SEGMENTS, FLOORS) and not rest.startswith(SYSTEM) for k, _slash, rest in names)
+    for name, _block in _references(streams):
+        kind, _slash, partition = name.partition("/")
+        if kind in (SEGMENTS, FLOORS) and not partition.startswith(SYSTEM):
+            return True
+    return False
 
 
 def _references(streams: Path) -> Iterator[tuple[str, str]]:

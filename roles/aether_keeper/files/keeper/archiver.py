@@ -96,15 +96,15 @@ class Archiver:
         """Note the members and the cursors. A group that is not listed for a moment stays."""
         with self._opened() as follower:
             about = follower.store.about
+            if generation != about.generation:
+                return
             cursors = {cursor[:3]: cursor for cursor in about.cursors}
             for cursor in seen:
                 offset = max(cursor.offset, cursors.get(cursor[:3], cursor).offset)
                 cursors[cursor[:3]] = cursor._replace(offset=offset)
             noted = replace(about, members=tuple(members), served_at=time.time())
             noted = noted.with_cursors(cursors.values())
-            if generation == about.generation and (
-                about.declared.streams or noted.members != about.members
-            ):
+            if about.declared.streams or noted.members != about.members:
                 follower.store.note(noted)
 
     def summary(self) -> dict[str, Any]:
