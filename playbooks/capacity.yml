@@ -26,6 +26,7 @@
         window: "{{ aether_window_seconds | default(30) }}"
         profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
         fail_on: "{{ lookup('pragmatica.aether._variable', 'aether_fail_on') }}"
+        keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
       run_once: true
       register: aether__capacity
       failed_when: aether__capacity is failed and aether__capacity.failure.kind | default('') != 'capacity'

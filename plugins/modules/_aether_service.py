@@ -244,6 +244,7 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 EXAMPLES = "\n# Private.\n"
 
 import os
+from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -267,6 +268,7 @@ from ..module_utils.host.installed.service import ended, last_start, secrets
 from ..module_utils.host.installed.written_files import FILE, WrittenFiles
 from ..module_utils.host.jars.node_jar import releases_of_unit
 from ..module_utils.host.notes.locking import change_lock
+from ..module_utils.host.notes.notes import RUNTIME, STOPPING
 from ..module_utils.host.system.liveness import keeper_hangs
 from ..module_utils.host.system.machine import read_text
 from ..module_utils.host.system.unit import UNIT, UNMASK, is_masked, properties
@@ -313,11 +315,15 @@ def systemctl(module: Any, command: str, *words: str) -> None:
 def change_launched_node(module: Any, state: str) -> None:
     """The launcher may wait for long, so its start must not block."""
     given = module.params
+    files = LauncherFiles(given["install_dir"])
+    if not files.is_held():  # else the launcher would take this for a stop by hand
+        files.hold(FOR_A_RESTART)
     systemctl(module, "stop", given["service"])
     if state == "stopped":
         return
     founders = given["identity"]["peers"] if given["identity"] else []
-    LauncherFiles(given["install_dir"]).invite(founders)
+    Path(RUNTIME % given["service"], STOPPING).unlink(missing_ok=True)
+    files.invite(founders)
     systemctl(module, "start", "--no-block", given["service"])
     wait_for(lambda: not ended(properties(module)), JOB_BEGINS_WITHIN)
 

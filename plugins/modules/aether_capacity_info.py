@@ -57,6 +57,13 @@ options:
     type: str
     default: ansible-playbook
     version_added: 0.10.0
+  keeper_port:
+    description: >-
+      The port of the keepers. With their numbers, RV(table) says how long the heaps last at the
+      present rate of writes. With V(0), the task does not ask them.
+    type: int
+    default: 0
+    version_added: 0.17.0
 seealso:
   - module: pragmatica.aether.aether_blueprint
     description: Give a slice more instances.

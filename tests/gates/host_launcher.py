@@ -13,7 +13,7 @@ import functools
 import time
 from urllib.parse import urlsplit
 
-from support.hosts.launched_hosts import Asleep, load_launcher
+from support.hosts.launched_hosts import Asleep, fetch_no_logs, load_launcher
 
 
 class HostLauncher:
@@ -28,6 +28,7 @@ class HostLauncher:
         self._install_dir = host.path(install_dir)
         self._data_dir = host.path(data_dir)
         self._secret = secret
+        self._has_seat = False
         self._since = self._moment = self._due = self._cluster.now
 
     def prepare(self):
@@ -39,8 +40,12 @@ class HostLauncher:
 
     def watch(self):
         """These hosts have no copies of partitions, so the watch ends with the seat."""
-        if _program().history.History(self._data_dir).failures:
-            self._resume(lambda launcher: launcher.watch(0))
+        if not self._has_seat:
+            self._has_seat = self._resume(self._await_seat)
+
+    def _await_seat(self, launcher):
+        parts = launcher.files, launcher.history, launcher.members
+        return _program().watching.await_seat(_program().node.Node(self._member, 0, *parts))
 
     def monotonic(self):
         return self._moment
@@ -57,9 +62,10 @@ class HostLauncher:
         if self._cluster.now < self._due:
             return None
         program = _program()
-        program.main.time = program.main.os = self
+        program.main.time = program.watching.time = program.node.os = self
         members = program.members.Members(self._secret, None)
         members._request = self._request
+        members.fetch_logs = fetch_no_logs
         files = program.files.LauncherFiles(str(self._install_dir))
         history = program.history.History(self._data_dir)
         self._moment = self._since
@@ -83,7 +89,7 @@ class HostLauncher:
 @functools.cache
 def _program():
     program = load_launcher()
-    program.main.say = lambda _text: None
+    program.main.say = program.node.say = program.watching.say = lambda _text: None
     program.members.ask_at_once = lambda ask, others, _seconds: list(map(ask, others))
     program.history.replacing = functools.partial(program.history.replacing, durable=False)
     return program

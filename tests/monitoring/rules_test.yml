@@ -61,6 +61,26 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 6m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 11m, exp_samples: [{labels: '{}', value: 2}]}
 
+  - name: One member heals within a minute, one stays faulty, and one needs a second restart
+    interval: 15s
+    input_series:
+      - {series: 'aether_member_fault{cluster="shop",code="log_stopped",node="n1"}', values: '1+0x3 stale'}
+      - {series: 'aether_member_fault{cluster="shop",code="leftover_copy",node="n2"}', values: '1+0x40'}
+      - {series: 'aether_member_cures{cluster="shop",node="n3"}', values: '1+0x15 2+0x24'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherMemberFaulty",node="n1",alertstate="firing"})', eval_time: 1m30s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherMemberFaulty",alertstate="firing"})', eval_time: 3m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherMemberFaulty",alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{}', value: 2}]}
+
+  - name: The heaps last for a week, and then for two hours
+    interval: 15s
+    input_series:
+      - {series: 'aether_heap_left_seconds{cluster="shop",node="n1"}', values: '604800+0x15 7200+0x24'}
+      - {series: 'aether_dht_left_seconds{cluster="shop",node="n1"}', values: '604800+0x40'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherRestartDue"})', eval_time: 3m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherRestartDue",alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: One archive stands still, one has a full disk for a while, and one is behind only briefly
     interval: 15s
     input_series:

@@ -13,7 +13,7 @@ from __future__ import annotations
 import json
 import shutil
 import ssl
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import closing, contextmanager
 from http.client import HTTPException, HTTPResponse, HTTPSConnection
 from pathlib import Path
@@ -25,6 +25,7 @@ from .errors import ArchiveError
 from .index import Index, Place
 
 INDEX, PARTITIONS, SEED = "/archive/index", "/archive/partitions", "/archive/seed"
+LOGS = "/archive/logs"
 KEY_HEADER = "X-Archive-Key"
 IDENTITY = "AETHER_ARCHIVE_IDENTITY"  # a keeper's variable with the key and the certificate
 CERTIFICATE_FILE = "keepers.pem"  # in the launcher's folder
@@ -56,6 +57,10 @@ class ArchiveClient:
 
     def fetch_seed(self, url: str, target: Path) -> None:
         self._download(url, SEED, None, target)
+
+    def fetch_logs(self, url: str, node_id: str, without: Collection[str], target: Path) -> None:
+        """Get what a joiner inherits from this process, except the partitions ``without``."""
+        self._download(url, LOGS, {"node_id": node_id, "without": sorted(without)}, target)
 
     def _download(self, url: str, path: str, body: object, target: Path) -> None:
         with self._request(url, path, body, PACKING_TIMEOUT) as response, replacing(target) as file:

@@ -71,7 +71,7 @@ class Follower:
             self.read_gaps_again()
         for tail in self._tails.values():
             tail.read()
-        self._note_holdings(processes[-1])
+        self._note_holdings(processes[-1], origin)
         return self.store.index()
 
     def read_gaps_again(self) -> None:
@@ -103,7 +103,7 @@ class Follower:
     def _places_of(self, process: Process) -> list[Place]:
         """Leave out the empty logs of a node whose declaration has lost against another one."""
         declared = self.store.about.declared.by_folder
-        return [p for p in process.places() if p.folder in declared or process.has_records(p)]
+        return [p for p in process.places() if p.folder in declared or process.size_of(p)]
 
     def _after_batch(self, place: Place) -> None:
         self.trim(place)
@@ -146,8 +146,11 @@ class Follower:
                     self.adopt(declared)
                 self._backup_seen = seen
 
-    def _note_holdings(self, present: Process) -> None:
-        """Note which logs the node has, and forget the streams that were deleted."""
+    def _note_holdings(self, present: Process, origin: Origin) -> None:
+        """Note which logs the node has, and forget the streams that were deleted.
+
+        An inherited log that has not grown may be unused, and so proves nothing about later writes.
+        """
         declared = self.store.about.declared.by_folder
         with_log = {place for _process, place in self._tails}
         for place, copy in list(self.store.copies.items()):
@@ -155,6 +158,7 @@ class Follower:
                 self.store.remove(place)
                 continue
             tail = self._tails.get((present, place))
-            noted = replace(copy, is_held=bool(tail), has_gap=bool(tail and tail.has_gap))
+            is_held = bool(tail) and present.size_of(place) != origin.inherited.get(place.identity)
+            noted = replace(copy, is_held=is_held, has_gap=bool(tail and tail.has_gap))
             if noted != copy:
                 self.store.put(noted)

@@ -28,6 +28,11 @@ class Place(NamedTuple):
         return stream_in(self.folder)
 
     @property
+    def identity(self) -> str:
+        """What the node's API calls it."""
+        return f"{self.stream}:{self.number}"
+
+    @property
     def is_of_keyspace(self) -> bool:
         return self.folder.startswith(KEYSPACE)
 

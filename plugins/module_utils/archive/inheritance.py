@@ -2,46 +2,101 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Gives a member's next process the logs of its previous one, where Aether cannot rebuild them."""
+"""Gives a new process the logs of which Aether could not build a copy (docs/product.md 5).
+
+They come from the node that owns them, so they never contradict its epochs. The new process opens
+such a log only if it becomes a replica, and then fetches just the end.
+"""
 
 from __future__ import annotations
 
 import shutil
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from io import BufferedIOBase
+from pathlib import Path
+from zipfile import ZipFile
 
-from ..basics.files import replacing
-from .declarations import KEYSPACE, SYSTEM
+from ..basics.files import ZIP_ERRORS, replacing
+from .declarations import KEYSPACE
 from .epochs import OLDEST, history_text
-from .processes import STORAGE_ID, Process
-from .segments import has_sealed
+from .errors import ArchiveError
+from .index import Place
+from .processes import Process
+from .snapshots import Snapshot, path_of_block
+
+SNAPSHOT = "snapshot"  # in a packed file, beside the paths of the logs and the blocks
 
 
-def inherit(predecessor: Process, successor: Process) -> bool:
-    """Copy the files if the successor might get no copy of a partition, and tell whether it has.
+def inherit_content(predecessor: Process, successor: Process) -> None:
+    """Keep the names of a content store, which only the process that wrote them has."""
+    if Snapshot.of(predecessor.content).references:
+        shutil.copytree(predecessor.content, successor.content)
 
-    That is so if records are sealed, because the owner may have deleted its own, or if a keyspace
-    has no owner because no slice uses it. With the files, the successor fetches only the ends.
+
+def places_to_inherit(holder: Process) -> list[Place]:
+    """List the partitions of which another node might get no copy.
+
+    Those have sealed records, which Aether deletes after a day, or belong to a keyspace that has
+    no owner because no slice uses it.
     """
-    if not (has_sealed(predecessor.streams) or _has_idle_keyspace(predecessor)):
-        return False
-    files = {
-        path: successor.streams / path.relative_to(predecessor.streams)
-        for path in predecessor.streams.rglob("*")
-        if not path.parent.name.startswith(SYSTEM)
+    sealed = Snapshot.of(holder.streams).places()
+    idle = _idle_keyspaces(holder)
+    places = [place for place in holder.places() if place in sealed or place.folder in idle]
+    return [place for place in places if holder.log_of(place).with_suffix(".epochs").exists()]
+
+
+def _idle_keyspaces(holder: Process) -> set[str]:
+    """Find the keyspaces to which nobody has written since they came from the archive."""
+    unwritten = {history_text([OLDEST]).encode()}
+    return {
+        folder.name
+        for folder in holder.streams.glob(f"wal/{KEYSPACE}*")
+        if {path.read_bytes() for path in folder.glob("*.epochs")} == unwritten
     }
-    files[predecessor.streams.with_name(STORAGE_ID)] = successor.streams.with_name(STORAGE_ID)
-    for source, target in files.items():
-        if source.is_file():
-            target.parent.mkdir(parents=True, exist_ok=True)
-            is_log = source.suffix == ".wal"  # the node counts it as written to the disk
-            with open(source, "rb") as original, replacing(target, 0o640, is_log) as copy:
-                shutil.copyfileobj(original, copy)
-    return True
 
 
-def _has_idle_keyspace(process: Process) -> bool:
-    """Tell whether nobody has written to a keyspace since it came from the archive."""
-    for folder in process.streams.glob(f"wal/{KEYSPACE}*"):
-        histories = {path.read_bytes() for path in folder.glob("*.epochs")}
-        if histories == {history_text([OLDEST]).encode()}:
-            return True
-    return False
+def pack(holder: Process, places: Sequence[Place], target: BufferedIOBase) -> None:
+    """Write these partitions of a running node as a ZIP file.
+
+    A log loses only records that a snapshot has, and a history precedes its records. So the
+    logs are read first.
+    """
+    with ZipFile(target, "w", strict_timestamps=False) as packed:
+        for path in _log_files(holder, places):
+            packed.write(path, path.relative_to(holder.streams))
+        snapshot = Snapshot.of(holder.streams).only(places)
+        packed.writestr(SNAPSHOT, snapshot.text(holder.node_id))
+        for name in map(path_of_block, snapshot.blocks()):
+            with suppress(FileNotFoundError):  # it was deleted, or stands for a floor
+                packed.write(holder.streams / name, name)
+
+
+def _log_files(holder: Process, places: Iterable[Place]) -> list[Path]:
+    logs = map(holder.log_of, places)
+    return [path for log in logs for path in (log, log.with_suffix(".epochs"))]
+
+
+def unpack(source: Path, successor: Process) -> None:
+    """Add the partitions of a packed file to a process that has not started. Raises OSError."""
+    try:
+        with ZipFile(source) as packed:
+            snapshot = Snapshot.parse(packed.read(SNAPSHOT).decode().splitlines())
+            if packed.testzip():
+                raise ArchiveError("a checksum is wrong")
+            for name in sorted(set(packed.namelist()) - {SNAPSHOT}):
+                _extract(packed, name, successor.streams)
+    except (KeyError, *ZIP_ERRORS) as error:
+        raise ArchiveError(f"The logs cannot be unpacked: {error}.") from None
+    if snapshot.references:
+        Snapshot.of(successor.streams).joined(snapshot).write(successor.streams, successor.node_id)
+
+
+def _extract(packed: ZipFile, name: str, streams: Path) -> None:
+    target = (streams / name).resolve()
+    if streams.resolve() not in target.parents:
+        raise ArchiveError(f"{name} is no file of a log")
+    target.parent.mkdir(parents=True, exist_ok=True)
+    is_log = target.suffix == ".wal"  # the node counts it as written to the disk
+    with packed.open(name) as original, replacing(target, 0o640, is_log) as copy:
+        shutil.copyfileobj(original, copy)

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import json
 import os
-from dataclasses import asdict, dataclass
+import uuid
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 from ..basics.files import read_json, replacing
@@ -25,10 +27,14 @@ SEED = "storage/seed"  # until the launcher has used it
 
 @dataclass(frozen=True)
 class Origin:
-    """What the launcher knows at a start. ``backup``: empty if no new cluster would restore it."""
+    """What the launcher knows at a start. ``backup``: empty if no new cluster would restore it.
+
+    ``inherited``: by STREAM:PARTITION, the bytes of each log that a joiner has got.
+    """
 
     about: About
     backup: str = ""
+    inherited: Mapping[str, int] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -45,14 +51,19 @@ class Process:
         """The folder with ``wal``, ``segments`` and ``snapshots``."""
         return self.folder / "data/stream-segments" / self.node_id
 
+    @property
+    def content(self) -> Path:
+        """The folder of the content stores."""
+        return self.folder / "data/content"
+
     def log_of(self, place: Place) -> Path:
         return self.streams / "wal" / place.folder / f"{place.number}.wal"
 
-    def has_records(self, place: Place) -> bool:
+    def size_of(self, place: Place) -> int:
         try:
-            return self.log_of(place).stat().st_size > 0
+            return self.log_of(place).stat().st_size
         except FileNotFoundError:
-            return False
+            return 0
 
     def places(self) -> list[Place]:
         """List the partitions that have a log. Raises OSError if one may be hidden."""
@@ -65,10 +76,18 @@ class Process:
             if name.endswith(".wal")
         ]
 
+    def write_storage_id(self) -> None:
+        """The next release refuses logs without one."""
+        self.streams.parent.mkdir(parents=True, exist_ok=True)
+        with replacing(self.streams.with_name(STORAGE_ID), 0o640) as file:
+            file.write(str(uuid.uuid4()).encode())
+
     def origin(self) -> Origin | None:
         """Return None for a process that collection 0.16.0 has started."""
         noted = read_json(str(self.folder / ORIGIN))
-        return Origin(About.from_data(noted["about"]), noted["backup"]) if noted else None
+        if not noted:
+            return None
+        return Origin(About.from_data(noted["about"]), noted["backup"], noted.get("inherited", {}))
 
     def note_origin(self, origin: Origin) -> None:
         self.folder.mkdir(parents=True, exist_ok=True)

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import subprocess
-import uuid
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
@@ -20,8 +19,8 @@ from .epochs import OLDEST, history_text
 from .errors import ArchiveError
 from .index import About, Place
 from .logs import Record, write_records
-from .processes import BACKUP_FILE, STORAGE_ID, Process
-from .segments import write_floors
+from .processes import BACKUP_FILE, Process
+from .snapshots import Snapshot
 from .store import Store
 
 BRANCH = "kv-backup"
@@ -50,11 +49,9 @@ def write_logs(seed: Store, process: Process, is_next_release: bool) -> About:
         if count_restored(seed, place):
             _write_log(process.log_of(place), records)
     if floors:
-        write_floors(process.streams, process.node_id, floors)
-    if is_next_release:  # it refuses logs without one
-        process.streams.parent.mkdir(parents=True, exist_ok=True)
-        with replacing(process.streams.with_name(STORAGE_ID), 0o640) as file:
-            file.write(str(uuid.uuid4()).encode())
+        Snapshot.with_floors(floors).write(process.streams, process.node_id)
+    if is_next_release:
+        process.write_storage_id()
     for folder in (process.streams / "wal", process.streams, *list(process.streams.parents)[:4]):
         with suppress(FileNotFoundError):
             sync(folder)

@@ -59,6 +59,7 @@ REMEDIES = {
     "dead_leader": BY_HAND,
     "two_leaders": BY_HAND,
     "split_views": BY_HAND,
+    "deposed": BY_HAND,
     "not_on_duty": BY_HAND,
     "keeps_crashing": BY_HAND,
     # Who the members are
@@ -82,10 +83,14 @@ REMEDIES = {
     "data_not_served": Remedy(SITE),
     "copy_missing": Remedy(SITE),
     "copy_damaged": Remedy(SITE),
+    "copy_stuck": Remedy(SITE),
+    "log_stopped": Remedy(SITE),
+    "leftover_copy": Remedy(SITE),
     "copies_unread": BY_HAND,
     "archive_trouble": BY_HAND,
     "archive_behind": BY_HAND,
     "not_archived": Remedy(RESTART),
+    "restart_due": Remedy(FULL_RESTART),
     # Slices
     "removed": Remedy(APPLY),
     "removed_but_saved": Remedy("restore_state"),

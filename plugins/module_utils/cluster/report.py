@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
 
@@ -28,10 +28,10 @@ def slices_per_node(look: Look) -> dict[str, list[str]]:
     return {i: [a for a in look.layout.on(i) if i in look.layout.active(a)] for i in nodes}
 
 
-def status_table(look: Look) -> list[str]:
+def status_table(look: Look, faulty: Collection[str] = ()) -> list[str]:
     """Lines of the status table. A dash: the value is unknown.
 
-    Below it is how many members the cluster can lose.
+    Below it is how many members the cluster can lose. ``faulty``: members that answer wrongly.
     """
     ids, slices = look.listed, slices_per_node(look)
     rows = [["MEMBER", "HEALTHY", "STATE", "LEADER", "SEEN BY", "LIST"]]
@@ -39,10 +39,11 @@ def status_table(look: Look) -> list[str]:
         view = look.view(node) or View("")
         others = [other.peers for other in look.answering if other.id != node]
         trouble = "refuses the key" if node in look.refusing_key else member.trouble
+        trouble = trouble or ("faulty" if node in faulty else "")
         rows.append(
             [
                 node + " *" if node == look.leader else node,
-                "yes" if member.healthy else "no",
+                "no" if trouble else "yes",
                 trouble or member.state or "ready",
                 view.leader or "-",
                 "%d of %d" % (sum(node in peers for peers in others), len(others)),
@@ -54,7 +55,8 @@ def status_table(look: Look) -> list[str]:
     if any(view.processes for view in look.answering):
         ids_now = [node_id(look.view(node) or View("")) or "-" for node in nodes]
         rows = [[row[0], own, *row[1:]] for row, own in zip(rows, ["NODE ID", *ids_now])]
-    counts = look.have, len(look.members), look.needed, look.can_lose, _majority(look)
+    healthy = set(look.healthy).difference(faulty)
+    counts = len(healthy), len(look.members), look.needed, look.can_lose, _majority(look)
     total = "%d of %d healthy, %d needed; can lose %d%s" % counts
     total += "; leader %s" % (look.leader or "none")
     names = [[short(artifact) for artifact in slices.get(node, ())] for node in nodes]

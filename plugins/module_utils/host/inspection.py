@@ -234,9 +234,13 @@ def recent_crashes(module: Any, unit: Mapping[str, str]) -> Data:
     if unit["LoadState"] != "loaded":
         return {}
     since = f"--since=-{MINUTES}min"
-    matches = ["_PID=1", f"UNIT={unit['Id']}", f"MESSAGE_ID={RESTART_SCHEDULED}"]
-    command = ["journalctl", "--quiet", "--no-pager", "--output=json", since, *matches]
-    count = module.run_command(command)[1].count(RESTART_SCHEDULED)
+    of_unit = ["_PID=1", f"UNIT={unit['Id']}"]
+    command = ["journalctl", "--quiet", "--no-pager", "--output=json", since, *of_unit]
+    restarts = module.run_command([*command, f"MESSAGE_ID={RESTART_SCHEDULED}"])[1]
+    count = restarts.count(RESTART_SCHEDULED)
+    if count:  # the launcher gives up the start at the boot instead of waiting
+        given_up = ["COMMAND=ExecStartPre", f"EXIT_STATUS={os.EX_TEMPFAIL}"]
+        count = max(0, count - module.run_command([*command, *given_up])[1].count("EXIT_STATUS"))
     log_command = f"journalctl -u {unit['Id'].removesuffix('.service')} {since}"
     return {"count": count, "minutes": MINUTES, "log_command": log_command} if count else {}
 

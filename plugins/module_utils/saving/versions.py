@@ -22,10 +22,13 @@ from typing import Any
 
 from ..basics.errors import Data
 from ..basics.standby import Standby
+from ..cluster.load.growth import Growth
+from ..cluster.members.verdict import Verdict
 from ..cluster.quorum import majority
 from . import stored
 from .archive_report import ArchiveReport, archive_report_from
 from .lineage import ANEW, Copy, Mark, Version, copy_from, mark, version_from
+from .verdict_report import verdict_from
 
 # A number that is further ahead than this is wrong. So nobody can use up the numbers.
 REACH = 1_000_000
@@ -48,6 +51,7 @@ FORM = {
     "confirmed_runs": ({str: str},),
     "unreadable": ([str],),
     "holds_back_counts": (bool,),
+    "growth": (dict.fromkeys(Growth._fields, float),),
 }
 
 
@@ -67,7 +71,8 @@ class Report:
     ``unreadable``: sentences about its newest states that are damaged. Only an inspection has them.
     ``holds_back_counts``: the cluster has temporary counts, which it does not save.
     ``cannot_copy``: its last copy to another site has failed.
-    ``archive``: None from a keeper of collection 0.16.0. A malformed one leaves the rest valid.
+    ``archive``, ``verdict``: None from a keeper of collection 0.16.0. A malformed one leaves the
+    rest valid.
     """
 
     versions: tuple[Version, ...] = ()
@@ -88,6 +93,8 @@ class Report:
     holds_back_counts: bool = False
     cannot_copy: bool = False
     archive: ArchiveReport | None = None
+    verdict: Verdict | None = None
+    growth: Growth | None = None  # only with data, and after some minutes
 
     @cached_property
     def heads(self) -> tuple[Copy, ...]:
@@ -158,6 +165,8 @@ def report_from(data: Any) -> Report | None:
         unreadable=tuple((data.get("unreadable") or ())[:MOST]),
         holds_back_counts=bool(data.get("holds_back_counts")),
         archive=archive_report_from(data.get("archive")),
+        verdict=verdict_from(data.get("verdict")),
+        growth=Growth(*map(data["growth"].get, Growth._fields)) if data.get("growth") else None,
     )
 
 

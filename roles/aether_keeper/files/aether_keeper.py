@@ -30,6 +30,7 @@ from aether.operations.session import Session
 from aether.saving.keepers import CONNECT_TIMEOUT
 from keeper.archive import Archive
 from keeper.host import Host, log
+from keeper.judge import Judge
 from keeper.other_site import OtherSite
 from keeper.report import Server
 from keeper.saved_state import SavedState
@@ -53,16 +54,23 @@ class Keeper:
         self.saved_state = SavedState(self.host)
         self.archive = Archive(self.host)
         self.other_site = OtherSite(self.host, self.archive)
+        self.judge = Judge(self.host)
+        self._threads: list[threading.Thread] = []
         self._glanced: str | None = None  # what the own node showed when all was well
         self._looked = self._read = float("-inf")
         self._is_locked = False
 
+    def start_threads(self) -> None:
+        for job in (self.archive.own, self.archive.care, self.judge):
+            self._threads.append(threading.Thread(target=job.run, daemon=True))
+            self._threads[-1].start()
+
     def run(self, config_path: str, files: list[float]) -> None:
-        """Run until the keeper's own files change.
+        """Run until the keeper's own files change, or an unexpected error has ended a thread.
 
         Then systemd starts the keeper again. ``files``: see own_files, from before the start.
         """
-        while own_files(config_path) == files and not self.archive.has_ended:
+        while own_files(config_path) == files and all(each.is_alive() for each in self._threads):
             try:
                 self.round()
                 self.host.has_trouble = False
@@ -160,7 +168,7 @@ def main(path: str) -> str | None:
             "The keeper cannot listen on port %d of %s: %s. Set aether_keeper_port or"
             " aether_keeper_listen." % (config.port, config.listen, error.strerror)
         )
-    keeper.archive.start()
+    keeper.start_threads()
     threading.Thread(target=server.serve_forever, daemon=True).start()
     log("The state of %s is saved in %s." % (config.cluster, config.folder))
     keeper.run(path, files)

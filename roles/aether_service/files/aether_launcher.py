@@ -5,7 +5,8 @@
 """Starts each process of a member under a fresh id. The node's unit runs it.
 
     aether_launcher.py prepare NAME    waits until the node may start, and chooses id and peers
-    aether_launcher.py watch NAME      ends the node if it gets no seat, or a damaged copy
+    aether_launcher.py watch NAME      ends the node if it gets no seat, or answers wrongly
+    aether_launcher.py stop NAME       lets a stop by hand wait until the cluster bears it
 
 ``cluster/members/launch_rules.py`` has the rules. The working folder is the node's data folder.
 """
@@ -13,32 +14,35 @@
 from __future__ import annotations
 
 import os
-import signal
+import shutil
 import sys
 import time
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
+from aether.archive.inheritance import unpack
+from aether.archive.processes import Process
 from aether.cluster.members import launch_rules as rules
 from aether.cluster.members.ids import name_in
 from aether.cluster.members.launch_rules import Launch, Report, Wait
-from aether.host.installed.copy_logs import read_copy_logs
 from aether.host.installed.key_files import SECRET, with_key_files
 from aether.host.installed.launcher_files import Invitation, LauncherFiles, Listed, sockets_of
+from aether.host.notes.notes import BOOTED, STOPPING
+from launcher.by_hand import wait_for_return, wait_for_turn
 from launcher.data import Data
 from launcher.history import History
 from launcher.members import Members
-from launcher.reforming import complete_cluster, reforming
+from launcher.node import Node, say
+from launcher.reforming import reforming
+from launcher.watching import watch
 
 # Seconds
 PAUSE = 0.5
 LONG_PAUSE = 3.0  # once it has waited for a while
 PATIENCE = 60.0
 INVITED_FOR = 600.0
-
-
-def say(text: str) -> None:
-    print(text, flush=True)  # pylint: disable=ansible-bad-function
+LEAST_FREE = 16 * 2**20  # bytes; on a full disk, the logs of a new process would stop again
 
 
 class Launcher:
@@ -49,15 +53,20 @@ class Launcher:
         self.members = members
         self.data = Data(history.folder, files.folder.parent / "current/aether-node.jar")
 
-    def prepare(self) -> Launch:
-        """Wait until the node may start, and note its id as used."""
+    def prepare(self, may_wait: bool = True, was_stopped: bool = False) -> Launch:
+        """Wait until the node may start, and note its id as used. Otherwise raises Wait."""
         invitation = self.files.invitation()
         is_invited = self.history.accept(invitation.at)
+        may_wait = may_wait or is_invited
+        is_blameless = was_stopped or not may_wait  # the last process has not ended by itself
+        if self.history.failures and is_blameless:
+            self.history.forget_failures()
         if seconds := rules.backoff(self.history.failures):
             say(f"{self.name} waits {seconds:.0f} s, because its last start has failed.")
             time.sleep(seconds)
         founders = invitation.founders if is_invited else ()
-        launch = self._wait_for_launch(Invitation(invitation.at, founders))
+        choose = self._wait_for_launch if may_wait else self._choose
+        launch = choose(Invitation(invitation.at, founders))
         self._prepare_data(launch)
         self.history.note_start(launch, is_supervised=bool(founders))
         self.data.seed.unlink(missing_ok=True)
@@ -69,10 +78,30 @@ class Launcher:
         names = sorted({self.name, *map(name_in, launch.voters)})
         if not launch.founds:
             generation = self.members.generation(self.files.members(), {*names} - {self.name})
-            if self.data.prepare_joiner(launch.node_id, names, generation):
-                say(f"{self.name} has got the logs of its previous process.")
+            inherit = partial(self._inherit, launch.voters)
+            if count := self.data.prepare_joiner(launch.node_id, names, generation, inherit):
+                say(f"{self.name} has got the logs of {count} partitions from their owners.")
         elif count := self.data.prepare_founder(launch.node_id, names):
             say(f"{self.name} has got {count} partitions from the archive.")
+
+    def _inherit(self, holders: Sequence[str], successor: Process) -> None:
+        """Take each log from its owner, or else from the first node that has it.
+
+        The member starts without a log that it cannot get, because the majority may need it.
+        """
+        listed = {member.name: member for member in self.files.members()}
+        owners = self.members.owners(holders)
+        packed = successor.folder / "inherited.zip"
+        for holder in (node_id for node_id in holders if name_in(node_id) in listed):
+            of_others = {name for name, owner in owners.items() if owner != holder}
+            without = of_others | {place.identity for place in successor.places()}
+            try:
+                self.members.fetch_logs(listed[name_in(holder)], holder, without, packed)
+            except OSError as error:
+                say(f"{self.name} gets no logs from {holder}: {error}")
+            else:
+                unpack(packed, successor)
+                packed.unlink()
 
     def _wait_for_launch(self, invitation: Invitation) -> Launch:
         began = time.monotonic()
@@ -102,6 +131,8 @@ class Launcher:
         is_recent = abs(time.time() - invitation.at) < INVITED_FOR
         launch = rules.joining(self.name, reports, used, is_recent or self.history.has_had_seat)
         self.history.supersede({node_id for report in reports for node_id in report.states})
+        if shutil.disk_usage(self.history.folder).free < LEAST_FREE:
+            raise Wait(f"the disk of {self.history.folder} is full")
         return launch
 
     def _reform(self, listed: list[Listed], reports: list[Report], used: list[str]) -> Launch:
@@ -114,58 +145,41 @@ class Launcher:
             raise Wait(f"it does not get the cluster's data ({error})") from None
         return launch
 
-    def watch(self, process: int) -> None:
-        """End the node unless it gets a seat in time. A playbook looks after its own founders."""
-        node_id = self.history.used_ids()[-1]
-        deadline = time.monotonic() + rules.SEAT_WITHIN
-        alone_since = time.monotonic()
-        while not rules.has_seat(node_id, reports := self._reports()):
-            if not rules.is_alone(node_id, reports) or self.history.has_founded:
-                alone_since = time.monotonic()
-            if time.monotonic() - alone_since > rules.ALONE_FOR:
-                say(f"The cluster has halted before {node_id} got a seat, so it is ended.")
-                os.kill(process, signal.SIGKILL)
-                return
-            if time.monotonic() > deadline and not self.history.is_supervised:
-                say(f"{node_id} has no seat after {rules.SEAT_WITHIN:.0f} s, and is ended.")
-                os.kill(process, signal.SIGKILL)
-                return
-            time.sleep(PAUSE if time.monotonic() < deadline else LONG_PAUSE)
-        failures = self.history.failures
-        self.history.note_seat()
-        say(f"{node_id} has its seat.")
-        if not self.history.has_founded:
-            self._watch_copies(node_id, process, failures)
-        elif not self.history.is_supervised:
-            complete_cluster(self.name, self.members, self.files.members())
 
-    def _watch_copies(self, node_id: str, process: int, failures: int) -> None:
-        deadline = time.monotonic() + rules.COPIES_WITHIN
-        while time.monotonic() < deadline:
-            logs = read_copy_logs(str(self.history.folder), node_id)
-            damaged = ", ".join(sorted(name for name in logs if not logs[name]))
-            if damaged and rules.survives_end_of(node_id, self._reports()):
-                say(f"{node_id} has a damaged copy of {damaged}, and is ended.")
-                self.history.note_failures(failures)
-                os.kill(process, signal.SIGKILL)
-                return
-            time.sleep(PAUSE)
-
-    def _reports(self) -> list[Report]:
-        return self.members.reports(self.files.members())
+def prepare(launcher: Launcher, runtime: Path) -> int:
+    """Return the exit code. If the start gives up, systemd ends its boot, and tries again."""
+    is_boot = not (runtime / BOOTED).exists()
+    (runtime / BOOTED).touch()
+    was_stopped = (runtime / STOPPING).exists()
+    try:
+        launch = launcher.prepare(may_wait=not is_boot, was_stopped=was_stopped)
+    except Wait as wait:
+        say(f"{launcher.name} waits: {wait}. The service tries again.")
+        return os.EX_TEMPFAIL
+    lines = [f"{key}={value}\n" for key, value in launch.variables().items()]
+    (runtime / "launch.env").write_text("".join(lines), encoding="utf-8")
+    return 0
 
 
-def main(command: str, name: str) -> None:
+def main(command: str, name: str) -> int:
     folder = Path(__file__).resolve().parent
+    runtime = Path(os.environ["RUNTIME_DIRECTORY"])
+    files = LauncherFiles(str(folder.parent))
+    history = History(Path.cwd())
     members = Members(with_key_files(os.environ)[SECRET], folder / "ca.pem")
-    launcher = Launcher(name, LauncherFiles(str(folder.parent)), History(Path.cwd()), members)
     if command == "prepare":
-        lines = [f"{key}={value}\n" for key, value in launcher.prepare().variables().items()]
-        environment = Path(os.environ["RUNTIME_DIRECTORY"], "launch.env")
-        environment.write_text("".join(lines), encoding="utf-8")
+        return prepare(Launcher(name, files, history, members), runtime)
+    if "MAINPID" not in os.environ:  # the node has ended
+        return 0
+    node = Node(name, int(os.environ["MAINPID"]), files, history, members)
+    if command == "stop":
+        wait_for_turn(node, runtime / STOPPING)
     elif os.fork() == 0:  # the service is active meanwhile
-        launcher.watch(int(os.environ["MAINPID"]))
+        watch(node)
+    else:
+        wait_for_return(node, runtime / STOPPING)
+    return 0
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    sys.exit(main(*sys.argv[1:]))

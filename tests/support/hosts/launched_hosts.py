@@ -20,6 +20,7 @@ from http.client import HTTPException
 from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urlsplit
+from zipfile import ZipFile
 
 from simrc4.world import MEMBERS, SECRET, World
 
@@ -33,6 +34,9 @@ MODULES = {
     "history": "launcher.history",
     "members": "launcher.members",
     "reforming": "launcher.reforming",
+    "node": "launcher.node",
+    "watching": "launcher.watching",
+    "by_hand": "launcher.by_hand",
     "files": "aether.host.installed.launcher_files",
     "rules": "aether.cluster.members.launch_rules",
 }
@@ -65,6 +69,12 @@ def load_launcher():
 def _unload():
     names = [name for name in sys.modules if name.split(".")[0] in PACKAGES]
     return {name: sys.modules.pop(name) for name in names}
+
+
+def fetch_no_logs(_holder, _node_id, _without, target):
+    """The simulated nodes have no sealed records."""
+    with ZipFile(target, "w") as packed:
+        packed.writestr("snapshot", "")
 
 
 class Asleep(BaseException):
@@ -103,8 +113,10 @@ MACHINE = Machine()
 @functools.cache
 def simulated_launcher():
     program = load_launcher()
-    program.main.time = program.reforming.time = program.files.time = program.main.os = MACHINE
-    program.main.say = MACHINE.say
+    for module in (program.main, program.reforming, program.files, program.watching):
+        module.time = MACHINE
+    program.node.os = MACHINE
+    program.main.say = program.node.say = program.watching.say = MACHINE.say
     program.members.ask_at_once = lambda ask, others, _seconds: list(map(ask, others))
     for module in (program.history, program.files, program.processes):
         module.replacing = functools.partial(module.replacing, durable=False)
@@ -128,6 +140,7 @@ class Unit:
         self.has_launcher = False
         self.is_enabled = False
         self.may_form = False  # what its keeper says
+        self.verdict = None  # the same
         self.has_seed = True  # whether that keeper hands out the data
         self.journal = []  # of the launcher
         self.starts = []  # the Launch of each process
@@ -213,6 +226,7 @@ class Unit:
         members = self.program.members.Members(SECRET, self.folder / "ca.pem")
         members._request = self._request
         members.fetch_seed = self._fetch_seed
+        members.fetch_logs = fetch_no_logs
         return self.program.main.Launcher(self.member, self.files, self.history, members)
 
     def _prepare(self, launcher):
@@ -222,10 +236,19 @@ class Unit:
         self.world.start_node(self.host, launch.node_id, peers, self.config, self.environ)
         self.list_members(self.lines)
         self._has_process = True
-        self._begin(self._watch, 0.0)
+        self._begin(self._await_seat, 0.0)
 
-    def _watch(self, launcher):
-        launcher.watch(0)
+    def _node(self, launcher):
+        return self.program.node.Node(
+            self.member, 0, self.files, launcher.history, launcher.members
+        )
+
+    def _await_seat(self, launcher):
+        has_seat = self.program.watching.await_seat(self._node(launcher))
+        self._begin(self._watch_member, 0.0 if has_seat else math.inf)
+
+    def _watch_member(self, launcher):
+        self.program.watching.watch_member(self._node(launcher))
         self._begin(None, math.inf)
 
     def _fetch_seed(self, first, _target):
@@ -239,7 +262,7 @@ class Unit:
             raise TimeoutError(url)
         if place.port != self.world.ports(place.hostname)[2]:
             keeper = self.world.unit(place.hostname)
-            return {"member": keeper.member, "may_form": keeper.may_form}
+            return {"member": keeper.member, "may_form": keeper.may_form, "verdict": keeper.verdict}
         method = "GET" if body is None else "POST"
         body = b"" if body is None else body
         response = self.world.request(place.hostname, method, path, body, {"X-API-Key": key})

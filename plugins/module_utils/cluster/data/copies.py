@@ -11,21 +11,22 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from ...basics.findings import Finding
-from ..remedies import SITE
 
 # The states of a copy. A new one is level with its owner, but damage would not show yet.
 GOOD, NEW, BEHIND, DAMAGED = "good", "new", "behind", "damaged"
 AT_RISK = "at risk"  # its member drains or is unhealthy, and may have ended unnoticed
+STOPPED = "stopped"  # a write to the disk has failed, which closes its log for good
+STUCK = "stuck"  # it cannot catch up, usually because its owner has deleted the next records
 UNREAD, NOT_SERVED, MISSING = "copies_unread", "data_not_served", "copy_missing"
-COPY_DAMAGED, LAST_COPY = "copy_damaged", "last_copy"
+LAST_COPY = "last_copy"
+COPY_DAMAGED, LOG_STOPPED, COPY_STUCK = "copy_damaged", "log_stopped", "copy_stuck"
+LASTING = (DAMAGED, STOPPED, STUCK)  # only a restart of its member ends these states of a copy
 
 WAIT = "Aether usually corrects this within a minute, if all members run."
-RESTART = "The playbook site restarts that member, which then gets a new copy."
-NO_CURE = "Too few other copies are good for a restart. Stop no member, and read its journal."
 MORE_COPIES = "Stop fewer members at once, or deploy it with replication_factor = 3."
 # With one other copy, nothing tells whether the owner or its replica has the damage.
 GOOD_COPIES_FOR_A_CURE = 2
@@ -60,7 +61,7 @@ class Copy:
     node_id: str
     state: str = GOOD
     offset: int = -1
-    is_proven: bool = False  # its host shows that it is not damaged
+    is_proven: bool = False  # its host's files show whether it is damaged
 
 
 class Fault(NamedTuple):
@@ -77,7 +78,9 @@ class Partition:
     """One partition, as its owner shows it.
 
     ``copies``: with the owner's. ``wanted``: how many it must have. ``records``: how many were
-    written. ``trouble``: why it is not served, empty if it is.
+    written. ``trouble``: why it is not served, empty if it is. ``leftovers``: members that read
+    from a log of their own, although the owner no longer lists them. ``is_old``: the owner has
+    deleted its first records, so Aether builds no copy from nothing.
     """
 
     stream: str
@@ -87,6 +90,16 @@ class Partition:
     wanted: int = 3
     records: int = 0
     trouble: str = ""
+    leftovers: tuple[str, ...] = ()
+    is_old: bool = False
+
+    @property
+    def identity(self) -> str:
+        return f"{self.stream}:{self.number}"
+
+    @property
+    def is_of_keyspace(self) -> bool:
+        return self.stream.startswith("entity:")
 
     def faults(self) -> list[Fault]:
         """Return all that keeps the partition from being whole."""
@@ -100,15 +113,39 @@ class Partition:
         return faults
 
     def faults_for_stop_of(self, members: Sequence[str]) -> list[Fault]:
-        """Return the faults that forbid this stop. Nothing is lost with a copy that is bad."""
+        """Return the faults that forbid this stop. Nothing is lost with a copy that is bad.
+
+        A new owner comes only from the copies, so even an empty partition needs one.
+        """
         if len(members) == 1 and self.can_renew_copy_of(members[0]):
             return []
         faults = self.faults()
         holders = [copy.member for copy in self.copies]
-        if not faults and self.records and set(holders) <= set(members):
+        if not faults and set(holders) <= set(members):
             problem = f"no copy is left without {', '.join(holders)}."
             return [Fault(LAST_COPY, "", problem, MORE_COPIES)]
         return faults
+
+    def bears_cure_of(self, member: str, is_last_resort: bool) -> bool:
+        """Tell whether enough good copies stay while this faulty member restarts.
+
+        As a last resort one good copy is enough, if waiting brings no second one. Beside a
+        damaged one it is not, because that could become the owner.
+        """
+        own = next((copy for copy in self.copies if copy.member == member), None)
+        others = [copy.state for copy in self.copies if copy is not own]
+        if self.trouble:
+            return False
+        if own is None or own.state == STUCK:
+            return True
+        if own.state == DAMAGED and not own.is_proven:
+            return others.count(GOOD) >= GOOD_COPIES_FOR_A_CURE
+        staying = {STUCK, STOPPED}
+        if own.state == STOPPED and member == self.owner:
+            staying.add(BEHIND)
+        is_hopeless = staying.issuperset(state for state in others if state != GOOD)
+        needed = 1 if is_last_resort and is_hopeless else self.wanted - 1
+        return others.count(GOOD) >= max(1, min(needed, GOOD_COPIES_FOR_A_CURE))
 
     def can_renew_copy_of(self, member: str) -> bool:
         """Tell whether this member has the only bad copy, and enough others are good."""
@@ -120,8 +157,13 @@ class Partition:
         member = copy.member
         if copy.state == DAMAGED:
             problem = f"the copy on {member} is damaged, and no longer follows its owner."
-            remedy = RESTART if self.can_renew_copy_of(member) else NO_CURE
-            return Fault(COPY_DAMAGED, member, problem, remedy)
+            return Fault(COPY_DAMAGED, member, problem, remedy="")
+        if copy.state == STOPPED:
+            problem = f"the log on {member} takes no more records, because a disk write failed."
+            return Fault(LOG_STOPPED, member, problem, remedy="")
+        if copy.state == STUCK:
+            problem = f"the copy on {member} cannot catch up with its owner."
+            return Fault(COPY_STUCK, member, problem, remedy="")
         if copy.state == AT_RISK:
             return Fault(MISSING, member, f"one copy is on {member}, which is not healthy.")
         if copy.state == NEW:
@@ -140,40 +182,49 @@ class Copies:
     live: frozenset[str] = frozenset()
     unread: str = ""
     unused: frozenset[str] = frozenset()  # the streams of keyspaces that no slice uses
+    with_logs: frozenset[str] = frozenset()  # the members that have shown their own logs
 
     @property
     def names(self) -> list[str]:
         """The keyspaces, streams and topics, as in "the keyspace orders"."""
         return names_of_streams(partition.stream for partition in self.partitions)
 
-    def findings(self) -> list[Finding]:
-        """Return what is not served, lacks a copy or has a damaged one.
+    @property
+    def keyspaces(self) -> list[str]:
+        return names_of_streams(each.stream for each in self.partitions if each.is_of_keyspace)
 
-        A finding has a ``play`` if the restart of its member cures it.
-        """
+    def findings(self) -> list[Finding]:
+        """Return what is not served, or lacks a good copy."""
         if self.unread:
             problem = f"The copies of entities, streams and topics are unknown: {self.unread}"
             return [Finding(UNREAD, problem)]
-        findings = _as_findings((p, fault) for p in self.partitions for fault in p.faults())
-        curable = {(COPY_DAMAGED, member) for member in self.damaged_members}
-        return [replace(f, play=SITE) if (f.code, f.node) in curable else f for f in findings]
+        return as_findings((p, fault) for p in self.partitions for fault in p.faults())
 
     def blocking_stop_of(self, *members: str) -> list[Finding]:
         """Return what forbids a stop of these members. One that is dead has no copy to lose."""
         if self.unread:
             return self.findings()
         running = [member for member in members if member in self.live]
-        partitions = self.partitions if running else ()
-        return _as_findings((p, f) for p in partitions for f in p.faults_for_stop_of(running))
+        is_cure = len(running) == 1 and running[0] in self.curable_members
+        partitions = self.partitions if running and not is_cure else ()
+        return as_findings((p, f) for p in partitions for f in p.faults_for_stop_of(running))
 
     @property
-    def damaged_members(self) -> list[str]:
-        """The members with a damaged copy that may restart now, which cures it."""
-        damaged = {c.member for p in self.partitions for c in p.copies if c.state == DAMAGED}
-        return sorted(member for member in damaged if not self.blocking_stop_of(member))
+    def curable_members(self) -> list[str]:
+        """The members with a copy that only their restart cures, if they may restart now."""
+        faulty = {member for partition in self.partitions for member in partition.leftovers}
+        faulty |= {c.member for p in self.partitions for c in p.copies if c.state in LASTING}
+        return self._bearable(faulty, False) or self._bearable(faulty, is_last_resort=True)
+
+    def _bearable(self, members: Iterable[str], is_last_resort: bool) -> list[str]:
+        return [
+            member
+            for member in sorted(members)
+            if all(p.bears_cure_of(member, is_last_resort) for p in self.partitions)
+        ]
 
 
-def _as_findings(faults: Iterable[tuple[Partition, Fault]]) -> list[Finding]:
+def as_findings(faults: Iterable[tuple[Partition, Fault]]) -> list[Finding]:
     """Make one finding for all partitions of a stream that have the same fault."""
     numbers = defaultdict(list)
     for partition, fault in faults:

@@ -8,11 +8,13 @@
    leader has given up each earlier process of the member.
 2. Its peers are exactly the live members. Its genesis voters lack its own id, so it can never
    found a second cluster.
-3. A joiner without a seat is ended in time, and each failure makes the next start wait longer.
+3. A joiner without a seat is ended in time. Each start that does not last for some minutes makes
+   the next one wait longer.
 4. Nothing starts while a playbook holds the launcher.
 
 A joiner that gets a damaged copy of a partition is ended at once, if the cluster survives that.
 Within seconds Aether may make it the owner, and the good copies then follow the damaged one.
+Any other faulty member is ended when its keeper says that it has the turn (turns.py).
 """
 
 from __future__ import annotations
@@ -31,7 +33,7 @@ PRESENT = ("Member", "Suspect", "Departing")  # states of a process that is not 
 # Seconds
 SEAT_WITHIN = 180.0
 ALONE_FOR = 10.0  # a joiner whose cluster has halted keeps the launchers from forming another
-COPIES_WITHIN = 180.0  # after its seat, a joiner gets its copies
+YOUNG_FOR = 180.0  # after its seat, a joiner gets its copies, and a start may still fail
 FIRST_BACKOFF = 10.0
 LONGEST_BACKOFF = 300.0
 
@@ -131,7 +133,7 @@ def check_armed(is_held: bool) -> None:
 
 
 def backoff(failures: int) -> float:
-    """Return the seconds to wait after so many starts in a row without a seat."""
+    """Return the seconds to wait after so many failed starts in a row."""
     if not failures:
         return 0.0
     return float(min(LONGEST_BACKOFF, FIRST_BACKOFF * 2 ** min(failures - 1, 10)))

@@ -5,7 +5,7 @@
 """Orders the steps by which a running cluster changes. A pure function of one look.
 
 1. Members without a seat join: each dead seat alone, and new seats by two.
-2. Members restart, first those with a damaged copy, and the leader last.
+2. Members restart, first those with a faulty copy, and the leader last.
 3. Members leave by two, the leader first. The second stop takes both seats away.
 
 Aether gives a joiner any dead seat, so the steps go by the number of seats, not by their names.
@@ -89,7 +89,7 @@ class LiveChange:
         damaged = self.observed.damaged
         for name in sorted(self.restarts, key=lambda name: (name not in damaged, name == leader)):
             if name in damaged:
-                reason = f"{name} restarts, because it has a damaged copy of a partition."
+                reason = f"{name} restarts, because it has a faulty copy of a partition."
             else:
                 reason = f"{name} restarts{' last, because it leads' if name == leader else ''}."
             yield Step(name, "restart", tuple(members), reason, seats=size)

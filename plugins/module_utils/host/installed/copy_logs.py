@@ -28,3 +28,8 @@ def read_copy_logs(data_dir: str, node_id: str) -> dict[str, bool]:
             elif has_records:
                 has_history[identity] = False
     return has_history
+
+
+def damaged_copies(data_dir: str, node_id: str) -> list[str]:
+    logs = read_copy_logs(data_dir, node_id)
+    return sorted(name for name, has_history in logs.items() if not has_history)

@@ -34,3 +34,8 @@ PENDING = "/run/%s.pending.json"  # those that the running node has read, and th
 DROP_INS = "/run/%s.drop-ins.json"  # those that the running node has started with
 SOON = "/run/%s.soon"  # only of an April build
 IN_MEMORY = (FORMER, PENDING, DROP_INS, "/run/%s.former", SOON)
+
+# The node's runtime folder lasts until the next boot. The launcher writes in it.
+RUNTIME = "/run/%s"
+BOOTED = "booted"  # the boot's own start of the node is over
+STOPPING = "stopping"  # a person stops the node, or has stopped it

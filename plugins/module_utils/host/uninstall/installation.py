@@ -38,7 +38,7 @@ from ..installed.ownership import (
 )
 from ..installed.running import ENVIRONMENT_FILES
 from ..jars.jar_folder import repositories
-from ..notes.notes import IN_MEMORY
+from ..notes.notes import IN_MEMORY, RUNTIME
 from ..system.machine import read_text
 from ..system.process import processes
 from ..system.shared_file import with_lines
@@ -188,6 +188,8 @@ class Installation:
         part = Part(service, has_unit=is_own(unit))
         if part.has_unit or not os.path.exists(unit):
             own = [*(path % service for path in IN_MEMORY), "%s.d/%s" % (unit, FENCE)]
+            if "RuntimeDirectoryPreserve=yes" in read_text(unit):
+                own.append(RUNTIME % service)
             part.files += filter(os.path.exists, own)
             part.folders.append(unit + ".d")
         named = {name: os.path.normpath(value) for name, value in given.items()}

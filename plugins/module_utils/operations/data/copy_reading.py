@@ -2,28 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads the copies of entities, streams and durable topics, and watches them over time.
-
-No request shows that a copy is damaged. It follows its owner at first, and then stops for good.
-"""
+"""Reads the copies of entities, streams and durable topics, from their owners and their holders."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
-from typing import NamedTuple
-from weakref import WeakKeyDictionary, proxy
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any, NamedTuple
 
 from ...api.client import Client, Endpoint, EndpointTrouble
-from ...api.reading import COUNT, FLAG, LARGEST, MOST_NODES, WHOLE, Fields, Form, below, read
+from ...api.reading import COUNT, FLAG, MOST_NODES, WHOLE, Fields, below, read
 from ...archive.declarations import KEYSPACE, SYSTEM
 from ...cluster.data.copies import (
     AT_RISK,
     BEHIND,
-    DAMAGED,
     GOOD,
-    NEW,
+    STOPPED,
+    STUCK,
     Copies,
     Copy,
     Partition,
@@ -31,29 +28,20 @@ from ...cluster.data.copies import (
 )
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.members.seats import Seats
-from ..session import Session
-from .copy_proofs import CopyProofs
+from ..session import Question, Session
+from .own_logs import MOST_PARTITIONS, OFFSET, OwnLog, Place, read_own_logs
 
 STREAMS = "/api/v1/streams"
 DECLARED = "/api/v1/streams/hydration"
 OWNERS = "/api/v1/ownership/stream"
 KEYSPACES = "/api/v1/entity/keyspaces"
 ON_EVERY_MEMBER = "system:cluster-events:1.0.0"
-OFFSET = Form("an offset", int, lambda value: -1 <= value <= LARGEST)
-MOST_PARTITIONS = 20_000
 USUAL_COPIES = 3
 REQUESTS_AT_ONCE = 16
 # Seconds in which a replica confirms what was under way, and an idle owner starts to serve.
 REREAD_PAUSES = (0.2, 0.4, 0.8)
+REGISTERS_WITHIN = 8.0  # seconds after the start of its slice, until Aether lists a keyspace
 NOT_TAKEN_OVER = "has not taken it over"
-
-# Within 25 s, a replica compares itself with its owner. Then a good one confirms its offset, also
-# to a new owner, and a damaged one stops.
-PROBATION = 30.0
-STALLED = 35.0
-YOUNG_MEMBER = 60  # seconds of uptime in which it gets its seat and its copies, and is on probation
-
-Place = tuple[str, int]  # a stream, and the number of a partition
 
 
 class Replicas(NamedTuple):
@@ -77,7 +65,7 @@ def read_copies(session: Session, look: Look) -> Copies:
     """Ask the owner of each partition. A cluster without such data gets one request."""
     try:
         declared = _ask_reliable(session, look, _read_declared)
-        owners = _ask_reliable(session, look, _read_owners) if declared else {}
+        owners = _ask_reliable(session, look, read_owners) if declared else {}
     except EndpointTrouble as error:
         return Copies(unread=error.trouble.text)
     unused = _unused_keyspaces(session, look, declared, owners)
@@ -87,7 +75,9 @@ def read_copies(session: Session, look: Look) -> Copies:
     reader = _PartitionReader(session, Seats(look), owners)
     if places and not reader.live:
         return Copies(unread="the members have no leader.")
-    return Copies(reader.read_all(places), frozenset(reader.live.values()), unused=unused)
+    partitions = reader.read_all(places) if places else ()
+    shown = frozenset(reader.live[node_id] for node_id in reader.logs)
+    return Copies(partitions, frozenset(reader.live.values()), unused=unused, with_logs=shown)
 
 
 def _unused_keyspaces(
@@ -132,7 +122,7 @@ def _read_used(client: Client, endpoint: Endpoint) -> dict[str, int]:
     return {KEYSPACE + entry.text("keyspace"): entry.count("partitionCount") for entry in entries}
 
 
-def _read_owners(client: Client, endpoint: Endpoint) -> dict[str, str]:
+def read_owners(client: Client, endpoint: Endpoint) -> dict[str, str]:
     """Return STREAM:PARTITION -> the node id of its owner."""
     entries = read(client, endpoint, OWNERS).objects("entries", MOST_PARTITIONS)
     return {entry.text("identity"): entry.node("owner") for entry in entries}
@@ -160,9 +150,14 @@ class _PartitionReader:
         self.owners = owners
         self.live = {i: seats.name(i) for i in seats.voters if i not in seats.dead}
         self.silent: dict[str, EndpointTrouble] = {}
+        self.logs: dict[str, dict[Place, OwnLog]] = {}  # by node id
 
     def read_all(self, places: Sequence[Place]) -> tuple[Partition, ...]:
-        """Read each partition. A copy is good if it soon has all that the first answer shows."""
+        """Read each partition. A copy is good if it soon has all that the first answer shows.
+
+        The logs come first, so that a copy which begins meanwhile is no leftover.
+        """
+        self.session.client.ask_all(self._read_logs, list(self.live))
         partitions = self._in_parallel(self._read, places)
         for pause in REREAD_PAUSES:
             if any(map(_may_settle, partitions)):
@@ -177,7 +172,18 @@ class _PartitionReader:
             partitions += self.session.client.ask_all(question, batch)
         return partitions
 
+    def _read_logs(self, node_id: str) -> None:
+        with suppress(EndpointTrouble):
+            self.logs[node_id] = self._ask_process(node_id, read_own_logs)
+
+    def _log(self, node_id: str, place: Place) -> OwnLog:
+        return self.logs.get(node_id, {}).get(place, OwnLog(False, -1))
+
     def _ask(self, node_id: str, place: Place) -> Replicas:
+        replicas: Replicas = self._ask_process(node_id, _read_replicas, place)
+        return replicas
+
+    def _ask_process(self, node_id: str, question: Question, *more: object) -> Any:
         """Ask the process with this id, unless it hung in this poll. Raises EndpointTrouble."""
         member = self.live[node_id]
         if self.seats.ids.get(member) != node_id:
@@ -185,12 +191,11 @@ class _PartitionReader:
         if member in self.silent:
             raise self.silent[member]
         try:
-            replicas: Replicas = self.session.ask(member, _read_replicas, place)
+            return self.session.ask(member, question, *more)
         except EndpointTrouble as error:
             if error.trouble.kind in ("hanging", "down"):
                 self.silent[member] = error
             raise
-        return replicas
 
     def _read(self, place: Place, records: int | None = None) -> Partition:
         """Read one partition. ``records``: how many a good copy has, by default all."""
@@ -213,13 +218,19 @@ class _PartitionReader:
             return replace(partition, trouble=f"its owner {owner} {NOT_TAKEN_OVER}{reason}")
         records = shown.records if records is None else records
         offsets = {**shown.offsets, owner_id: max(records, shown.records) - 1}
-        copies = tuple(
-            self._copy(i, offsets[i], records) for i in sorted(offsets) if i in self.live
-        )
-        return replace(partition, copies=copies, wanted=wanted, records=records)
+        if self._log(owner_id, place).is_stopped:  # it counts records that it has never sent
+            records = 1 + max((offsets[i] for i in offsets if i != owner_id), default=-1)
+        listed = sorted(offsets.keys() & self.live)
+        copies = tuple(self._copy(i, place, offsets[i], records) for i in listed)
+        others = sorted(self.logs.keys() - offsets.keys())
+        leftovers = tuple(self.live[i] for i in others if place in self.logs[i])
+        is_old = self._log(owner_id, place).deleted_through >= 0
+        return Partition(stream, number, owner, copies, wanted, records, "", leftovers, is_old)
 
-    def _copy(self, node_id: str, offset: int, records: int) -> Copy:
+    def _copy(self, node_id: str, place: Place, offset: int, records: int) -> Copy:
         member = self.live[node_id]
+        if self._log(node_id, place).is_stopped:
+            return Copy(member, node_id, STOPPED, offset)
         if self.seats.seated.get(member) != node_id:
             return Copy(member, node_id, AT_RISK, offset)
         return Copy(member, node_id, GOOD if offset >= records - 1 else BEHIND, offset)
@@ -245,102 +256,25 @@ class _PartitionReader:
 
     def _with_progress(self, partition: Partition) -> Partition:
         """Ask the replicas that are behind. The owner learns of a rebuild only at its end."""
-        place = (partition.stream, partition.number)
         copies = [
-            self._with_own_offset(copy, place) if copy.state == BEHIND else copy
+            self._with_own_offset(copy, partition) if copy.state == BEHIND else copy
             for copy in partition.copies
         ]
         return replace(partition, copies=tuple(copies))
 
-    def _with_own_offset(self, copy: Copy, place: Place) -> Copy:
+    def _with_own_offset(self, copy: Copy, partition: Partition) -> Copy:
+        place = (partition.stream, partition.number)
         try:
-            return replace(copy, offset=self._ask(copy.node_id, place).records - 1)
+            offset = self._ask(copy.node_id, place).records - 1
         except EndpointTrouble:
             return copy
+        deleted = self._log(self.owners[partition.identity], place).deleted_through
+        is_open = place in self.logs.get(copy.node_id, {})  # else it may have inherited the rest
+        is_stuck = is_open and offset < deleted
+        return replace(copy, offset=offset, state=STUCK if is_stuck else BEHIND)
 
 
 def _may_settle(partition: Partition) -> bool:
     """Tell whether the partition may look whole a moment later."""
     is_behind = any(copy.state == BEHIND for copy in partition.copies)
-    return is_behind or partition.trouble.endswith(NOT_TAKEN_OVER)
-
-
-@dataclass(frozen=True)
-class _Seen:
-    """A copy at the last poll. ``since``: when it became good, or last advanced while behind.
-
-    ``records``: those of its partition when the watch first saw that.
-    """
-
-    copy: Copy
-    owner: str
-    since: float
-    records: int
-
-
-class CopyHistory:
-    """Remembers earlier polls, to tell new and damaged copies from the others."""
-
-    def __init__(self) -> None:
-        self._seen: dict[Place, dict[str, _Seen]] = {}
-
-    def judged(self, copies: Copies, uptimes: dict[str, int], now: float) -> Copies:
-        """Note a poll, and return it with the states that only time shows."""
-        partitions = [p if p.trouble else self._judged(p, uptimes, now) for p in copies.partitions]
-        return replace(copies, partitions=tuple(partitions))
-
-    def _judged(self, partition: Partition, uptimes: dict[str, int], now: float) -> Partition:
-        place = (partition.stream, partition.number)
-        earlier = self._seen.get(place, {})
-        records = min((seen.records for seen in earlier.values()), default=partition.records)
-        self._seen[place] = {}
-        copies = []
-        for copy in partition.copies:
-            if earlier or copy.state != GOOD:
-                since = _since(copy, partition.owner, earlier.get(copy.node_id), now)
-            else:  # only the age of its member tells how old it is
-                uptime = uptimes.get(copy.member, YOUNG_MEMBER)
-                since = min(now, now + YOUNG_MEMBER - uptime - PROBATION)
-            self._seen[place][copy.node_id] = _Seen(copy, partition.owner, since, records)
-            is_written = partition.records > records and copy.member != partition.owner
-            copies.append(replace(copy, state=_state(copy, now - since, is_written)))
-        return replace(partition, copies=tuple(copies))
-
-
-def _since(copy: Copy, owner: str, before: _Seen | None, now: float) -> float:
-    """Return since when a copy is good, or behind without progress."""
-    if before is None or before.copy.state != copy.state:
-        return now
-    is_unchanged = (before.copy.offset, before.owner) == (copy.offset, owner)
-    return before.since if copy.state == GOOD or is_unchanged else now
-
-
-def _state(copy: Copy, seconds: float, is_written: bool) -> str:
-    """Return a copy's state. Only writes damage a copy, and only they would show the damage."""
-    if copy.state == BEHIND:
-        return DAMAGED if seconds >= STALLED else BEHIND
-    is_on_probation = is_written and seconds < PROBATION and not copy.is_proven
-    return NEW if copy.state == GOOD and is_on_probation else copy.state
-
-
-class CopyWatch:
-    """Polls the copies. Keep one from before a stop to after the start: it knows the new ones."""
-
-    def __init__(self, session: Session):
-        self._session = session
-        self._proofs = CopyProofs(session)
-        self._history = CopyHistory()
-
-    def poll(self, look: Look) -> Copies:
-        """Read the copies, and judge them together with the earlier polls."""
-        uptimes = {view.id: int(view.uptime or 0) for view in look.answering}
-        copies = self._proofs.judged(read_copies(self._session, look))
-        return self._history.judged(copies, uptimes, time.monotonic())
-
-
-_watches: WeakKeyDictionary[Session, CopyWatch] = WeakKeyDictionary()
-
-
-def watch_of(session: Session) -> CopyWatch:
-    """Return the one watch of a session."""
-    return _watches.setdefault(session, CopyWatch(proxy(session)))
+    return is_behind or bool(partition.leftovers) or partition.trouble.endswith(NOT_TAKEN_OVER)

@@ -11,31 +11,39 @@ from collections.abc import Sequence
 from ...basics.findings import Finding
 from ...basics.waiting import Polled
 from ...cluster.look import Look
+from ...cluster.members.judgement import findings_of_data
+from ...cluster.members.verdict import Damage
 from ..session import Session
-from .copy_reading import watch_of
+from .copy_watch import watch_of
 
 LAG_PASSES_WITHIN = 30.0  # seconds until good copies confirm their offsets to a new owner
 DECIDED_WITHIN = 45.0  # seconds in which a copy that lags catches up, or counts as damaged
 PURPOSE = "Waiting for the copies of entities, streams and topics."
 
 
-def data_findings(session: Session, look: Look, stopping: Sequence[str] = ()) -> list[Finding]:
-    """Find partitions that lack a good copy. With ``stopping``, those that forbid that stop.
+def data_findings(
+    session: Session, look: Look, stopping: Sequence[str] = (), told: Damage | None = None
+) -> list[Finding]:
+    """Find faulty members and missing copies. With ``stopping``, what forbids that stop.
 
     A finding has a ``play`` if the restart of its member cures it.
     """
-    copies = watch_of(session).poll(look)
-    return copies.blocking_stop_of(*stopping) if stopping else copies.findings()
+    copies = watch_of(session).poll(look, told)
+    return copies.blocking_stop_of(*stopping) if stopping else findings_of_data(look, copies)
 
 
 def wait_for_copies(
-    session: Session, look: Look, timeout: float, stopping: Sequence[str] = ()
+    session: Session,
+    look: Look,
+    timeout: float,
+    stopping: Sequence[str] = (),
+    told: Damage | None = None,
 ) -> list[Finding]:
     """Return what is still wrong with the copies. The wait ends early if only a restart helps."""
-    polls = [data_findings(session, look, stopping)]
+    polls = [data_findings(session, look, stopping, told)]
 
     def poll() -> Polled:
-        polls.append(data_findings(session, session.observe(), stopping))
+        polls.append(data_findings(session, session.observe(), stopping, told))
         return _is_final(polls[-1]), " ".join(finding.problem for finding in polls[-1][:1])
 
     if timeout > 0 and not _is_final(polls[0]):
@@ -45,14 +53,14 @@ def wait_for_copies(
     return polls[-2] if is_cut_short else polls[-1]
 
 
-def damaged_members(session: Session, look: Look) -> list[str]:
+def faulty_members(session: Session, look: Look) -> list[str]:
     """Return the members that a plan restarts. While one is down, copies lack for that reason."""
     is_complete = len(look.healthy) == len(look.ids)
     return members_to_cure(wait_for_copies(session, look, DECIDED_WITHIN)) if is_complete else []
 
 
 def members_to_cure(findings: Sequence[Finding]) -> list[str]:
-    """Return the members whose restart replaces a damaged copy."""
+    """Return the members whose restart replaces a faulty copy."""
     return sorted({finding.node for finding in findings if finding.play and finding.node})
 
 

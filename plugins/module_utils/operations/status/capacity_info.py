@@ -22,8 +22,10 @@ from ...cluster.look import Look
 from ...cluster.members.host import Host, read_hosts
 from ...cluster.remedies import command_for
 from ...cluster.report import columns
+from ...saving.keepers import ask_keepers
 from ..measuring import measure
 from ..session import Session, common_result
+from .forecast import forecast_lines
 from .member_advice import outdated_line
 
 PERIODS = 7
@@ -31,7 +33,7 @@ ARGUMENT_SPEC = {
     "profile": {"choices": list(PROFILES)},
     **options("dict", hosts=[]),
     **options(window=30.0, fail_on=("none", WARNING, CRITICAL)),
-    **options(command="ansible-playbook"),
+    **options(command="ansible-playbook", keeper_port=0),
 }
 OF_NODE = ("MEMBER", "CPU", "HEAP", "REQUESTS", "LATENCY")
 OF_HOST = ("HOST CPU", "CORES", "MEMORY", "LOAD", "DISK")
@@ -56,6 +58,8 @@ def run(params: Options, session: Session) -> Data:
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)
     report, findings = _report(params, look, loads)
+    if port := params["keeper_port"]:
+        report["table"] += forecast_lines(ask_keepers(session.endpoints, port))
     advice = report["advice"]
     result = common_result(session, look, **report)
     if advice["cpu"] is None:

@@ -20,8 +20,11 @@ from ...cluster.applications.count_rule import VARIABLE, describe_changes
 from ...cluster.applications.failures import Event, not_started, removed_by_product
 from ...cluster.applications.migrations import holding, in_effect
 from ...cluster.applications.routes import Routing
+from ...cluster.data.copies import Copies
 from ...cluster.look import Look
 from ...cluster.members.host import Host
+from ...cluster.members.judgement import DEPOSED, NEEDING_A_RESTART, faults_of
+from ...cluster.members.verdict import damage_in
 from ...cluster.operator_warnings import open_warnings
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers
@@ -38,6 +41,7 @@ from ..state.unset_overrides import NOTE, read_unset
 from .application_check import ApplicationCheck
 from .attention import flagged, needs_attention, of_nodes, of_routes, of_slices, with_plays
 from .compared_hosts import stale_locks, with_hosts, with_tls_change
+from .forecast import of_forecasts
 from .host_history import (
     of_april_builds,
     of_crashes,
@@ -45,7 +49,7 @@ from .host_history import (
     with_identities,
     with_lost_states,
 )
-from .member_advice import of_changes, of_members, without_effects
+from .member_advice import of_changes, of_members, with_cures, without_effects
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
@@ -103,6 +107,26 @@ class Examination:
             return prevailing(report.standby for report in self.keepers.values())
         return standby_of(self.hosts)
 
+    @cached_property
+    def of_data(self) -> list[Finding]:
+        """Only the playbook status waits to tell damage, and only if no member explains it."""
+        if not self.look.holds("majority"):
+            return []
+        waits = self.params["compare"] and self.look.holds("complete")
+        told = damage_in(report.verdict for report in (self.keepers or {}).values())
+        return wait_for_copies(self.session, self.look, DAMAGE_SHOWS if waits else 0.0, told=told)
+
+    @cached_property
+    def deposed(self) -> list[Finding]:
+        """A member that hangs has a finding from its host."""
+        faults = (f for name in self.look.ids for f in faults_of(name, self.look, Copies()))
+        return [fault for fault in faults if fault.code == DEPOSED]
+
+    @property
+    def faulty(self) -> set[str]:
+        findings = [*self.deposed, *self.of_data]
+        return {str(each.node) for each in findings if each.code in NEEDING_A_RESTART}
+
     def advise(self) -> list[Finding]:
         """List what needs attention, the most urgent first, with the playbook for each."""
         if not self.look.answering and (refusals := of_april_builds(self.hosts)):
@@ -135,20 +159,17 @@ class Examination:
         slices = self._of_slices()
         hosts_up = {*keepers, *(host.id for host in self.hosts if host.state.current_jar)}
         explained = with_causes(self.look, self.hosts, keepers)
-        members = of_members(explained, hosts_up)
-        return [
+        deposed = {fault.node for fault in self.deposed}
+        others = [each for each in of_members(explained, hosts_up) if each.node not in deposed]
+        members = [*self.deposed, *others]
+        findings = [
             *needs_attention(self.look, members, slices, self.certificates, self.keepers),
             *of_routes(self.routing),
             *of_changes(self.look),
-            *self._of_copies(),
+            *self.of_data,
+            *of_forecasts(keepers),
         ]
-
-    def _of_copies(self) -> list[Finding]:
-        """Only the playbook status waits to tell damage, and only if no member explains it."""
-        if not self.look.holds("majority"):
-            return []
-        waits = self.params["compare"] and self.look.holds("complete")
-        return wait_for_copies(self.session, self.look, DAMAGE_SHOWS if waits else 0.0)
+        return with_cures(findings, keepers)
 
     def _of_slices(self) -> list[Finding]:
         session, look = self.session, self.look

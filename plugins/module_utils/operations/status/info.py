@@ -35,6 +35,7 @@ from .attention import attention_lines, route_lines
 from .compared_hosts import guest_lines, not_compared
 from .document import SUBSETS, gather
 from .examination import Examination
+from .forecast import forecast_lines, of_forecasts
 from .member_advice import outdated_line
 
 DEFAULT = ["members", "lifecycle", "slices"]
@@ -120,11 +121,12 @@ def _result(examined: Examination, document: Data, waited: Waited) -> Data:
     release = _release(session, look)
     table = [
         *outdated_line(look),
-        *([] if is_stopped else status_table(look)),
+        *([] if is_stopped else status_table(look, examined.faulty)),
         *filter(None, [examined.standby.sentence()]),
         *([VERSION_LINE % release] if release else []),
         *filter(None, [sentence(keepers)]),
         *archive_lines(keepers),
+        *([] if of_forecasts(keepers) else forecast_lines(keepers)),
         *filter(None, [certificate_line(examined.certificates)]),
         *([] if is_stopped else examined.application.lines()),
         *route_lines(examined.routing),

@@ -6,16 +6,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.members.host import FILTER_MISSING
+from ...cluster.members.judgement import NEEDING_A_RESTART
 from ...cluster.members.launch_rules import SIZES
 from ...cluster.members.refusals import OUTDATED, way_without
 from ...cluster.members.seats import Seats, are_founders_stuck
+from ...cluster.members.turns import cure_delay
 from ...cluster.remedies import REMEDIES, play_for
+from ...saving.versions import Report
 from .attention import flagged, of_nodes
 
 ANEW = "site bootstraps the cluster, and restores the saved state."
@@ -44,7 +47,7 @@ STOP_IT = "If it stays so, stop its service, and run site."
 # Troubles of a node that answers. Other findings without a playbook are mistakes of the setup.
 UNHEALTHY = (
     *("not_ready", "no_state", "no_quorum", "no_leader", "dead_leader", "two_leaders"),
-    *("split_views", "not_on_duty"),
+    *("split_views", "not_on_duty", "deposed"),
 )
 OF_SETUP = tuple(code for code in REMEDIES if not play_for(code) and code not in UNHEALTHY)
 
@@ -101,6 +104,24 @@ def of_changes(look: Look) -> list[Finding]:
     if seats.wanted > seats.count:
         return [flagged("open_seats", OPEN_SEATS % (seats.wanted, len(seats.voters)))]
     return []
+
+
+def with_cures(findings: Sequence[Finding], keepers: Mapping[str, Report]) -> list[Finding]:
+    """Add to each fault what the keeper of its member does about it."""
+
+    def with_cure(finding: Finding) -> Finding:
+        report = keepers.get(finding.node or "")
+        verdict = report and report.verdict
+        if not (verdict and finding.code in verdict.faults and finding.code in NEEDING_A_RESTART):
+            return finding
+        remedy = f"Its launcher restarts it within {cure_delay(verdict.cures):.0f} s."
+        if verdict.obstacle:
+            remedy = f"Its launcher does not restart it yet. {verdict.obstacle}"
+        elif verdict.cures:
+            remedy = f"A restart has not helped. {remedy}"
+        return replace(finding, remedy=remedy)
+
+    return list(map(with_cure, findings))
 
 
 def ended(look: Look, hosts_up: Collection[str]) -> dict[str, bool]:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import socket
-import threading
 from socketserver import BaseServer
 from typing import Any
 
@@ -25,19 +24,8 @@ class Archive:
         self.peers = ArchivePeers(host, self.own)
         self.seed = Seed(host, self.own, self.peers)
         self.care = ArchiveCare(host, self.own, self.peers, self.seed)
-        self._threads = [
-            threading.Thread(target=job.run, daemon=True) for job in (self.own, self.care)
-        ]
-
-    def start(self) -> None:
-        for thread in self._threads:
-            thread.start()
-
-    @property
-    def has_ended(self) -> bool:
-        """Whether an unexpected error has ended a thread. Then the keeper must start again."""
-        return any(thread.ident and not thread.is_alive() for thread in self._threads)
+        self._data_dir = host.config.data
 
     def serve(self, connection: socket.socket, client: Any, server: BaseServer) -> None:
         with connection, tls_context().wrap_socket(connection, server_side=True) as encrypted:
-            ArchiveHandler(self.own, self.seed, encrypted, client, server)
+            ArchiveHandler(self.own, self.seed, self._data_dir, encrypted, client, server)

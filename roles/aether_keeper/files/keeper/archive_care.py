@@ -17,6 +17,7 @@ from aether.operations.session import Session
 
 from .archive_peers import ArchivePeers
 from .archiver import Archiver
+from .growth_watch import GrowthWatch
 from .host import RENEWAL, Host, log
 from .seed import Seed
 
@@ -33,6 +34,7 @@ class ArchiveCare:
         self._archiver = archiver
         self._peers = peers
         self._seed = seed
+        self.growth_watch = GrowthWatch(host)
         self._asked_peers_at = float("-inf")
         self._said = ""
         self._entered_in = ""
@@ -61,6 +63,8 @@ class ArchiveCare:
             self._seed.discard()
             self._ask_peers()
             self._enter_streams(session)
+            if self._archiver.index.about.declared.streams:
+                self.growth_watch.follow(session)
         else:
             self._seed.prepare()
 

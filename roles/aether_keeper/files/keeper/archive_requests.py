@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Serves the archive to other keepers and to launchers, over TLS on the keeper's port."""
+"""Serves the archive and the node's logs to keepers and launchers, over TLS on its port."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ import os
 import shutil
 import ssl
 import tempfile
+from collections.abc import Collection
 from dataclasses import asdict
 from functools import cache
 from http.server import BaseHTTPRequestHandler
@@ -21,6 +22,8 @@ from typing import Any
 from aether.archive import exchange
 from aether.archive.assembly import scratch_folder
 from aether.archive.index import Place
+from aether.archive.inheritance import pack, places_to_inherit
+from aether.host.installed.processes import last_processes
 
 from .archive_peers import identity, key
 from .archiver import Archiver
@@ -42,9 +45,10 @@ def tls_context() -> ssl.SSLContext:
 class ArchiveHandler(BaseHTTPRequestHandler):
     timeout = 10  # seconds that a client may be silent
 
-    def __init__(self, archiver: Archiver, seed: Seed, *arguments: Any):
+    def __init__(self, archiver: Archiver, seed: Seed, data_dir: str, *arguments: Any):
         self._archiver = archiver
         self._seed = seed
+        self._data_dir = data_dir
         super().__init__(*arguments)
 
     def do_POST(self) -> None:
@@ -67,8 +71,20 @@ class ArchiveHandler(BaseHTTPRequestHandler):
                 self._send_file(folder / "part")
         elif self.path == exchange.SEED:
             self._send_file(self._seed.path)
+        elif self.path == exchange.LOGS:
+            self._send_logs(body["node_id"], body["without"])
         else:
             self._answer(404, {"error": "Unknown path."})
+
+    def _send_logs(self, node_id: str, without: Collection[str]) -> None:
+        """Send them as they are read, because they may be large. A torn ZIP file cannot be read."""
+        present = last_processes(self._data_dir)[-1:]
+        if [process.node_id for process in present] != [node_id]:
+            raise OSError(f"{node_id} does not run here.")
+        places = [p for p in places_to_inherit(present[0]) if p.identity not in without]
+        self.send_response(200)
+        self.end_headers()
+        pack(present[0], places, self.wfile)
 
     def _answer(self, status: int, document: object) -> None:
         text = json.dumps(document).encode()

@@ -10,14 +10,13 @@ import time
 
 from aether.basics.waiting import Lasting
 from aether.cluster.look import Look
-from aether.operations.data.copy_reading import read_copies
+from aether.operations.data.copy_reading import REGISTERS_WITHIN, read_copies
 from aether.operations.session import Session
 
 from .host import Host
 
 PAUSE = 2.0  # seconds; the nodes need their processors for the logs
 GIVES_UP_AFTER = 120.0  # seconds; one broken partition must not keep the traffic from the others
-REGISTERS_WITHIN = 8.0  # seconds after the start of its slice, until Aether lists a keyspace
 YOUNG = 600  # seconds of uptime; a keeper that starts later holds nothing back
 
 

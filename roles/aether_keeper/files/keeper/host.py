@@ -23,6 +23,7 @@ from aether.basics.options import with_defaults
 from aether.basics.release import refusal
 from aether.basics.standby import Standby
 from aether.cluster.look import Look
+from aether.cluster.members.verdict import Verdict
 from aether.host.disk import Disk, OwnDisks
 from aether.host.installed.launcher_files import LauncherFiles
 from aether.host.installed.processes import last_processes
@@ -58,7 +59,8 @@ class Host:
 
     ``me``: the id of the own node. ``shelf``: the states that are saved here. ``has_trouble``:
     whether something keeps this keeper from saving the state. ``cannot_copy``: whether the last
-    copy to another site failed.
+    copy to another site failed. ``verdict``: on the own member, from a poll that began at
+    ``judged_at``. ``thawed_at``: when this host last went on after it had stood still.
     """
 
     def __init__(self, config: Any):
@@ -69,6 +71,9 @@ class Host:
         self.checks = CheckRecord(config.folder)
         self.restore_watch = RestoreWatch()
         self.is_halted = False  # no node has answered at the last look
+        self.verdict = Verdict()
+        self.do_others_serve = False
+        self.judged_at = self.thawed_at = float("-inf")
         self._said = ""
         self._session: Session | None = None
         self._opened = float("-inf")

@@ -11,8 +11,8 @@ from __future__ import annotations
 
 import os
 import socket
-from array import array
-from contextlib import suppress
+
+from aether.host.system.notifying import notify
 
 FIRST_DESCRIPTOR = 3  # sd_listen_fds(3)
 
@@ -26,19 +26,10 @@ def listen(address: str, port: int) -> socket.socket:
             return kept
         with kept:
             kept.shutdown(socket.SHUT_RDWR)  # frees the port, although systemd still has it
-        _notify("FDSTOREREMOVE=1\nFDNAME=" + kept_name)
+        notify("FDSTOREREMOVE=1\nFDNAME=" + kept_name)
     is_for_all = address == "0.0.0.0" and socket.has_dualstack_ipv6()
     family = socket.AF_INET6 if is_for_all or ":" in address else socket.AF_INET
     place = ("" if is_for_all else address, port)
     listener = socket.create_server(place, family=family, dualstack_ipv6=is_for_all)
-    _notify("FDSTORE=1\nFDNAME=" + name, listener.fileno())
+    notify("FDSTORE=1\nFDNAME=" + name, listener.fileno())
     return listener
-
-
-def _notify(message: str, *descriptors: int) -> None:
-    """sd_notify(3). Does nothing without systemd."""
-    path = os.environ.get("NOTIFY_SOCKET", "")
-    rights = [(socket.SOL_SOCKET, socket.SCM_RIGHTS, array("i", descriptors))]
-    with suppress(OSError), socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
-        systemd.connect("\0" + path[1:] if path.startswith("@") else path)
-        systemd.sendmsg([message.encode()], rights)

@@ -28,6 +28,9 @@ from .host import RENEWAL, Host
 
 CACHED_FOR = 0.5  # seconds; many balancers may ask
 HANGS_AFTER = 10.0  # seconds; a peak of load slows down all members at once
+FROZEN_AFTER = 8.0  # seconds without a tick; the others give a member up after ten
+THAWED = "the host has stood still, and the member is not yet compared with the others"
+UNJUDGED = "the new process is not yet compared with the others"
 RESTORING = "the state is being restored, and not all slices run yet"
 LOADING = "the data is being restored, and not all partitions are served yet"
 
@@ -42,6 +45,14 @@ class Readiness:
         self._data = DataWatch(host)
         self._opened = self._asked = float("-inf")
         self._why = self._run = ""
+        self._ticked_at = time.monotonic()
+
+    def tick(self) -> None:
+        """Call this at least once a second, so that it notices when the host has stood still."""
+        now = time.monotonic()
+        if now - self._ticked_at > FROZEN_AFTER:
+            self._host.thawed_at = now
+        self._ticked_at = now
 
     def why_not(self) -> str:
         """Empty if the member should get traffic."""
@@ -50,13 +61,23 @@ class Readiness:
             return "the cluster is in standby"
         if is_marked(config.maintenance, config.node_run):
             return "the member is in maintenance"
+        self.tick()
         with self._lock:
             if time.monotonic() - self._asked > CACHED_FOR:
                 why = self._ask()
                 if self._hanging.has_lasted(why == HANGS, HANGS_AFTER) or why != HANGS:
                     self._why = why
                 self._asked = time.monotonic()
-            return self._why
+            return self._why or self._fault()
+
+    def _fault(self) -> str:
+        """A faulty member keeps its traffic if no other one could take it."""
+        host = self._host
+        if host.thawed_at > host.judged_at:
+            return THAWED
+        if not host.do_others_serve:
+            return ""
+        return next(iter(host.verdict.faults.values()), "" if host.verdict.answers else UNJUDGED)
 
     def _ask(self) -> str:
         run = self._host.run_of_node()  # after a start, the node may have another scheme or port

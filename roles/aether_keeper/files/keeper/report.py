@@ -37,6 +37,7 @@ def report(host: Host, archive: Archive) -> dict[str, Any]:
     lock = read_json(host.config.lock) if is_locked(host.config.lock) else {}
     # By the unit's name, because a keeper may not see the node's process.
     quota = cpu_limit(0, unit=host.config.node_run.partition("invocation:")[2])
+    growth = archive.care.growth_watch.growth
     return {
         **found.states_as_data(),
         "member": host.me,
@@ -46,6 +47,8 @@ def report(host: Host, archive: Archive) -> dict[str, Any]:
         "holds_back_counts": found.holds_back_counts,
         "may_form": host.may_form() and not archive.seed.is_awaited,  # the launchers ask this
         "archive": archive.own.summary(),
+        "verdict": asdict(host.verdict),
+        "growth": growth._asdict() if growth else None,
         "trouble": host.has_trouble,
         "cannot_copy": host.cannot_copy,
         # With these, the exporter follows a change of members.
@@ -62,6 +65,9 @@ class Server(BoundedServer):
         self.host = host
         self.archive = archive
         self.readiness = Readiness(host)
+
+    def service_actions(self) -> None:
+        self.readiness.tick()
 
     def finish_request(self, request: Any, client_address: Any) -> None:
         """A connection that begins with TLS asks for the archive."""

@@ -18,6 +18,7 @@ BY_LABELS = {
         "aether_member_healthy": "1: ready, with a quorum, in sync, and led",
         "aether_member_leads": "1: the member is the leader",
         "aether_member_ended": "1: its process has ended, and no new one answers yet",
+        "aether_member_cures": "Restarts for a fault in a row, until it stays well",
         "aether_member_answer_seconds": "Time that the member took to answer",
         "aether_cpu_usage_ratio": "The node's own share of its cores, since the previous poll",
         "aether_cpu_cores": "Number of cores that its JVM may use",
@@ -25,6 +26,8 @@ BY_LABELS = {
         "aether_heap_usage_ratio": "Used part of its heap, with garbage",
         "aether_heap_used_bytes": "Used heap",
         "aether_heap_max_bytes": "Maximum heap",
+        "aether_heap_left_seconds": "Time until writes at the present rate fill its heap",
+        "aether_dht_left_seconds": "Time until its DHT has 40,000 keys at that rate",
         "aether_request_latency_seconds": "Mean duration of its calls since the previous poll",
         "aether_application_checked": "1: the exporter reaches the port of its application",
         "aether_application_up": "1: the application answers aether_check_path without an error",
@@ -75,6 +78,7 @@ BY_LABELS = {
     "code node": {
         "aether_cluster_finding": "1 for each finding, with the codes of aether_quorum_check",
         "aether_data_finding": "1 for each reason why a partition is not served or lacks a copy",
+        "aether_member_fault": "1 for each reason why the member's answers cannot be trusted",
         "aether_operator_warning": "1 for each open critical warning of Aether itself",
     },
     "artifact": {

@@ -28,6 +28,7 @@ from aether.cluster.applications.failures import Event
 from aether.cluster.applications.routes import MemberRoutes, routing_of
 from aether.cluster.look import Look
 from aether.cluster.members.ids import name_in
+from aether.cluster.members.verdict import damage_in
 from aether.cluster.model import Trouble, View
 from aether.cluster.operator_warnings import OperatorWarning
 from aether.cluster.standby import prevailing
@@ -196,8 +197,8 @@ class Side:
         # A member that hangs uses up the time of the poll, and has an alert of its own.
         is_late = any(view.trouble and view.trouble.kind == "hanging" for view in asked.views)
         if asked.holds("majority") and not is_late:
-            findings = data_findings(session, asked)
-            samples += of_copies(findings, heard)
+            told = damage_in(report.verdict for report in reports.values())
+            samples += of_copies(data_findings(session, asked, told=told), heard)
         return Observation(samples, note, look.have)
 
     def _learn_names(self, views: Sequence[View]) -> bool:

@@ -18,6 +18,7 @@ from aether.cluster.applications.failures import Event, removed_by_product
 from aether.cluster.applications.routes import Routing
 from aether.cluster.look import Look
 from aether.cluster.operator_warnings import OperatorWarning, open_warnings
+from aether.operations.status.forecast import forecasts_in
 from aether.saving.archive_report import ArchiveReport
 from aether.saving.keepers import Report
 
@@ -120,6 +121,12 @@ def of_keepers(nodes: Sequence[str], reports: Mapping[str, Report]) -> Iterator[
             yield "aether_state_confirmed_timestamp_seconds", 0, node
         if report and report.archive:
             yield from _of_archive(node, report.archive)
+        if report and report.verdict:
+            yield "aether_member_cures", report.verdict.cures, node
+            yield from (("aether_member_fault", 1, code, node) for code in report.verdict.faults)
+    for node, forecast in forecasts_in(reports).items():
+        yield "aether_heap_left_seconds", forecast.heap, node
+        yield "aether_dht_left_seconds", forecast.dht, node
 
 
 def _of_archive(node: str, archive: ArchiveReport) -> Iterator[Sample]:

@@ -9,14 +9,14 @@ from __future__ import annotations
 import os
 import shutil
 import stat
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
 from aether.archive.assembly import unpacked
 from aether.archive.index import About
-from aether.archive.inheritance import inherit
+from aether.archive.inheritance import inherit_content
 from aether.archive.processes import BACKUP_FILE, OWN_BACKUP, SEED, Origin, Process
 from aether.archive.seeding import write_backup, write_logs
 from aether.host.installed.processes import last_processes
@@ -43,25 +43,40 @@ class Data:
             with unpacked(self.seed) as seed:
                 about = About(seed.about.generation)
                 if self._backup and seed.about.declared.lineage:
-                    release = of_jar(str(self._jar))
-                    is_next_release = bool(release and release.is_later)
+                    is_next_release = self._is_next_release()
                     about = write_logs(seed, process, is_next_release)
                     write_backup(self._folder / self._backup, about.declared, is_next_release)
                     count = len(seed.copies)
-        self._finish(process, replace(about, members=tuple(founders)))
+        self._finish(process, replace(about, members=tuple(founders)), inherited={})
         return count
 
-    def prepare_joiner(self, node_id: str, members: Sequence[str], generation: int | None) -> bool:
-        """Tell whether it has inherited logs. ``generation``: None if no keeper has told it."""
+    def prepare_joiner(
+        self,
+        node_id: str,
+        members: Sequence[str],
+        generation: int | None,
+        inherit: Callable[[Process], None],
+    ) -> int:
+        """Return how many logs it has inherited. ``generation``: None if no keeper has told it."""
         earlier = last_processes(str(self._folder))
         origin = earlier[-1].origin() if earlier else None
         previous = origin.about.generation if origin else 0
         if generation is None:
             generation = previous
         process = self._empty(node_id)
-        has_inherited = bool(earlier) and generation == previous and inherit(earlier[-1], process)
-        self._finish(process, About(generation, members=tuple(members)))
-        return has_inherited
+        process.folder.mkdir(parents=True)
+        if earlier and generation == previous:
+            inherit_content(earlier[-1], process)
+        inherit(process)
+        inherited = {place.identity: process.size_of(place) for place in process.places()}
+        if inherited and self._is_next_release():
+            process.write_storage_id()
+        self._finish(process, About(generation, members=tuple(members)), inherited)
+        return len(inherited)
+
+    def _is_next_release(self) -> bool:
+        release = of_jar(str(self._jar))
+        return bool(release and release.is_later)
 
     def _empty(self, node_id: str) -> Process:
         """Aether would restore a whole backup, which may be outdated. The keepers do that."""
@@ -71,9 +86,9 @@ class Data:
                 shutil.rmtree(folder)
         return process
 
-    def _finish(self, process: Process, about: About) -> None:
+    def _finish(self, process: Process, about: About, inherited: Mapping[str, int]) -> None:
         backup = str(self._folder / self._backup) if self._backup else ""
-        process.note_origin(Origin(about, backup))
+        process.note_origin(Origin(about, backup, inherited))
         self._open_to_keeper(process.folder)
         if backup:
             self._open_to_keeper(Path(backup, BACKUP_FILE))

@@ -23,7 +23,7 @@ class History:
     def __init__(self, folder: Path):
         self.folder = folder
         noted = read_json(str(folder / LAUNCHES))
-        self.failures: int = noted.get("failures", 0)  # starts since the last seat
+        self.failures: int = noted.get("failures", 0)  # starts in a row that have not lasted
         self.invited_at: float = noted.get("invited_at", 0.0)
         self.has_had_seat: bool = noted.get("has_had_seat", False)  # since that invitation
         self.has_founded: bool = noted.get("has_founded", False)
@@ -44,10 +44,10 @@ class History:
 
     def supersede(self, ids_of_cluster: Collection[str]) -> None:
         """Delete the folders of the last process but one. Those of a previous cluster stay."""
-        if self.superseded:
+        last = "".join(self.used_ids()[-1:])
+        if self.superseded not in ("", last):
             for folder in FOLDERS_OF_IDS:
                 shutil.rmtree(self.folder / folder / self.superseded, ignore_errors=True)
-        last = "".join(self.used_ids()[-1:])
         self.superseded = last if last in ids_of_cluster else ""
 
     def note_start(self, launch: Launch, is_supervised: bool) -> None:
@@ -62,12 +62,11 @@ class History:
         self._save()
 
     def note_seat(self) -> None:
-        self.failures = 0
         self.has_had_seat = True
         self._save()
 
-    def note_failures(self, count: int) -> None:
-        self.failures = count
+    def forget_failures(self) -> None:
+        self.failures = 0
         self._save()
 
     def _save(self) -> None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import ssl
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
@@ -21,8 +22,10 @@ from aether.api.exchange import NoResponse, Outgoing
 from aether.api.standard_http import StandardConnections
 from aether.archive.exchange import CERTIFICATE_FILE, ArchiveClient
 from aether.cluster.members.launch_rules import Report
+from aether.cluster.members.verdict import Verdict
 from aether.host.installed.launcher_files import Listed
 from aether.host.system.threads import ask_at_once
+from aether.saving.verdict_report import verdict_from
 
 TIMEOUT = 3.0  # seconds for one request
 MOST_CHUNKS = 256  # of an answer, each with up to 64 KB
@@ -60,9 +63,32 @@ class Members:
 
     def fetch_seed(self, first: Listed, target: Path) -> None:
         """Get the data of the new cluster from the first member's keeper. Raises OSError."""
-        certificate = self._authority.with_name(CERTIFICATE_FILE).read_text(encoding="ascii")
         target.parent.mkdir(exist_ok=True)
-        ArchiveClient(certificate, self._archive_key).fetch_seed(first.keeper_url, target)
+        self._archives().fetch_seed(first.keeper_url, target)
+
+    def fetch_logs(
+        self, holder: Listed, node_id: str, without: Collection[str], target: Path
+    ) -> None:
+        """Get what a joiner inherits from this process. Raises OSError."""
+        self._archives().fetch_logs(holder.keeper_url, node_id, without, target)
+
+    def owners(self, live: Sequence[str]) -> dict[str, str]:
+        """Map STREAM:PARTITION to its owner, if that is one of these processes."""
+        for node_id in live:
+            with suppress(*NO_ANSWER):
+                entries = self.ask(node_id, "/api/v1/ownership/stream").get("entries", ())
+                return {e["identity"]: e["owner"] for e in entries if e["owner"] in live}
+        return {}
+
+    def verdict(self, member: Listed) -> Verdict | None:
+        try:
+            return verdict_from(self._request(member.keeper_url, "/")["verdict"])
+        except NO_ANSWER:
+            return None
+
+    def _archives(self) -> ArchiveClient:
+        certificate = self._authority.with_name(CERTIFICATE_FILE).read_text(encoding="ascii")
+        return ArchiveClient(certificate, self._archive_key)
 
     def _generation(self, member: Listed) -> int | None:
         try:

@@ -71,6 +71,7 @@ ENDPOINTS = {
     "POST /cluster/topology/auto-heal/disable": Endpoint(LEADER, seats.switch_auto_heal, OPERATOR),
     "GET /ownership/stream": Endpoint(LOCAL, streams.ownership),
     "GET /streams/hydration": Endpoint(OWNER, streams.hydration),
+    "GET /storage/retention": Endpoint(LOCAL, streams.retention),
     "GET /slices": Endpoint(LEADER, blueprints.cluster_slices),
     "GET /slices/topology": Endpoint(LEADER, views.topology),
     "POST /scale": Endpoint(OWNER, blueprints.scale, OPERATOR),
@@ -123,6 +124,7 @@ FOR_TESTS = {
     "POST /sim/streams/declare": Endpoint(LEADER, streams.declare),
     "POST /sim/streams/write": Endpoint(LEADER, streams.write),
     "POST /sim/streams/damage": Endpoint(LEADER, streams.damage),
+    "POST /sim/streams/log-fault": Endpoint(LEADER, streams.log_fault),
 }
 UPLOAD = Endpoint(OWNER, repository.upload, OPERATOR)
 REPOSITORY = {"GET": Endpoint(OWNER, repository.download), "PUT": UPLOAD, "POST": UPLOAD}

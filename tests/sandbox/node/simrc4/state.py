@@ -40,6 +40,7 @@ class State(NamedTuple):
     drains: list[str] = []
     streams: Table = {}  # see copies.py
     damaged: list[list] = []  # stream, partition, id
+    log_faults: list[list] = []  # stream, partition, id, and one of streams.LOG_FAULTS
     blueprints: Table = {}  # id -> slices, succeeded, previous
     outcomes: Table = {}  # id of a blueprint that failed -> status, cause, slices, at
     targets: Table = {}  # artifact -> instances, min, owner, previous, since

@@ -21,6 +21,9 @@ RING_BYTES = 2**20
 MOST_BYTES = 2**27
 MOST_PARTITIONS = 1024
 SLOTS_PER_MEMBER = 300
+# A log that is open although the owner does not list it; one that a failed write has closed; and
+# one whose records are all deleted for their age.
+LOG_FAULTS = ("leftover", "stopped", "old")
 
 
 def ownership(node: Node, request: Request) -> Table:
@@ -70,6 +73,24 @@ def _hydration_of(node: Node, name: str) -> Table:
         "replicaPartitions": held - owned,
         "nonePartitions": len(partitions) - held,
     }
+
+
+def retention(node: Node, request: Request) -> Table:
+    """Return the logs that this node has opened."""
+    rows = []
+    for name, stream in sorted(node.state.streams.items()):
+        for number, partition in enumerate(stream["partitions"]):
+            faults = [
+                each[3] for each in node.state.log_faults if each[:3] == [name, number, node.id]
+            ]
+            copy = partition["copies"].get(node.id)
+            if copy or "leftover" in faults:
+                head = copies.head(node, name, partition)
+                last = copies.confirmed_offset(copy, head) if copy else -1
+                wal = {"lastOffset": last, "failStopped": "stopped" in faults}
+                deleted = last if "old" in faults else -1
+                rows.append(dict(stream=name, partition=number, wal=wal, reclaimedThrough=deleted))
+    return {"partitions": rows}
 
 
 def replicas(node: Node, request: Request, name: str, number: str) -> Table:
@@ -173,6 +194,16 @@ def damage(node: Node, request: Request) -> Table:
         raise Failure(409, f"{peer} owns the partition. Only a replica can be damaged.")
     node.write(damaged=[*node.state.damaged, [body["stream"], number, peer]])
     return {"node": peer}
+
+
+def log_fault(node: Node, request: Request) -> Table:
+    """Give one process's log of a partition a fault, which lasts as long as that process."""
+    body = body_of(request, stream=str, node=str, fault=str)
+    if body["fault"] not in LOG_FAULTS:
+        raise Failure(400, f"The faults are {', '.join(LOG_FAULTS)}.")
+    entry = [body["stream"], body.get("partition", 0), body["node"], body["fault"]]
+    node.write(log_faults=[*node.state.log_faults, entry])
+    return {"success": True}
 
 
 def _stream(node: Node, name: str) -> Table:

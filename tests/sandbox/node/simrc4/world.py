@@ -258,6 +258,11 @@ class World:
         answer = self._ask_leader("POST", "/damage", stream=name, partition=partition, node=node_id)
         return answer["node"]
 
+    def give_log_fault(self, name: str, node_id: str, fault: str, partition: int = 0) -> None:
+        """``fault``: one of streams.LOG_FAULTS."""
+        body = {"stream": name, "partition": partition, "node": node_id, "fault": fault}
+        self._ask_leader("POST", "/log-fault", **body)
+
     def partitions(self, name: str) -> list[dict[str, Any]]:
         """Return ``owner``, ``copies``, ``damaged``, ``records`` and ``lost`` of each partition."""
         return self._ask_leader("GET", "")[name]

@@ -47,7 +47,7 @@ def status_for(rules_file, monkeypatch):
     config = SimpleNamespace(listen="127.0.0.1", port=0, service="aether")
     checks = SimpleNamespace(balancers=list, note=lambda *_check, passed: None)
     with report.Server(SimpleNamespace(config=config, checks=checks), None) as server:
-        server.readiness = SimpleNamespace(why_not=str)
+        server.readiness = SimpleNamespace(why_not=str, tick=str)
         threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
 
         def ask(client, path, method="GET"):

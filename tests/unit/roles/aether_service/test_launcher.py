@@ -6,10 +6,14 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import asdict, replace
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.members.verdict import (
+    Verdict,
+)
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
 from support.clusters.tls_servers import node_context, served
@@ -46,12 +50,12 @@ def started_ids(site, host):
 
 @pytest.mark.lengthy
 @pytest.mark.parametrize("name", ["n1", "n3"], ids=["leader", "follower"])
-def test_a_node_that_crashes_has_a_seat_within_a_minute_each_time(formed, name):
+def test_a_node_that_crashes_has_a_seat_within_a_minute_each_time(formed, rules, name):
     site = formed()
     for _crash in range(3):
         site.crash(name)
         site.world.until(site.is_whole, 60)
-        site.world.advance(5)
+        site.world.advance(rules.YOUNG_FOR + 10)
     assert started_ids(site, name) == [f"{name}-{number}" for number in (1, 2, 3, 4)]
     assert site.touched == [] and site.world.witness.spans == []
 
@@ -161,7 +165,9 @@ def test_a_joiner_without_a_seat_is_ended_and_waits_longer_each_time(formed, rul
         assert world.now - ended >= 10 * 2 ** (failures - 1)
     world.switch("n1", never_swaps=False)
     world.advance(30)
-    assert site.is_whole() and world.unit("n3").history.failures == 0
+    assert site.is_whole() and world.unit("n3").history.failures > 3
+    world.advance(rules.YOUNG_FOR)
+    assert world.unit("n3").history.failures == 0, "it has now run for some minutes"
 
 
 @pytest.mark.lengthy
@@ -194,13 +200,103 @@ def test_a_joiner_with_a_damaged_copy_is_ended(formed, has_history):
     site = formed()
     site.crash("n3")
     site.world.until(site.is_whole)
-    logs = site.world.unit("n3").folder / "storage/ids/n3-2/data/stream-segments/n3-2/wal/clicks"
+    write_log(site, "n3-2", has_history)
+    site.world.advance(70)
+    assert site.is_whole() and site.ids()[2] == ("n3-2" if has_history else "n3-3")
+
+
+def write_log(site, node_id, has_history):
+    own = site.world.unit(node_id[:2]).folder / "storage/ids" / node_id
+    logs = own / "data/stream-segments" / node_id / "wal/clicks"
     logs.mkdir(parents=True)
     (logs / "0.wal").write_bytes(b"a record")
     if has_history:
         (logs / "0.epochs").touch()
+
+
+def say_verdict(site, node_id, **differing):
+    fields = {"node_id": node_id, "faults": {"log_stopped": "Its log."}, "may_end": True}
+    site.world.unit(node_id[:2]).verdict = asdict(Verdict(**{**fields, **differing}))
+
+
+@pytest.mark.parametrize("has_damage", [True, False], ids=["by its files", "by its keeper"])
+def test_no_node_is_ended_if_the_majority_needs_it(formed, has_damage):
+    site = formed()
+    site.crash("n3")
+    site.world.until(site.is_whole)
+    site.world.unit("n2").direct_launcher("held")
+    site.crash("n2")
+    if has_damage:
+        write_log(site, "n3-2", has_history=False)
+    else:
+        say_verdict(site, "n3-2")
+    site.world.advance(20)
+    assert site.ids() == ["n1-1", "n3-2"]
+
+
+@pytest.mark.parametrize(
+    ("differing", "is_ended"),
+    [({}, True), ({"may_end": False}, False), ({"faults": {}}, False)],
+)
+def test_a_founder_is_ended_at_any_age_when_it_has_the_turn(formed, rules, differing, is_ended):
+    site = formed()
+    site.world.advance(rules.YOUNG_FOR + 10)
+    say_verdict(site, "n2-1", **differing)
     site.world.advance(70)
-    assert site.is_whole() and site.ids()[2] == ("n3-2" if has_history else "n3-3")
+    assert site.is_whole() and site.ids()[1] == ("n2-2" if is_ended else "n2-1")
+
+
+def test_a_start_at_the_boot_does_not_wait(launcher, tmp_path):
+    def prepare(may_wait, was_stopped):
+        waits.append(may_wait)
+        raise launcher.rules.Wait("no cluster runs")
+
+    waits = []
+    waiting = SimpleNamespace(name="n1", prepare=prepare)
+    assert launcher.main.prepare(waiting, tmp_path) == 75
+    launcher.main.prepare(waiting, tmp_path)
+    assert waits == [False, True]
+
+
+def test_no_node_starts_on_a_full_disk(formed, monkeypatch):
+    site = formed()
+    with monkeypatch.context() as patch:
+        patch.setattr(site.world.unit("n3").program.main, "LEAST_FREE", 2**62)
+        site.crash("n3")
+        site.world.advance(60)
+        assert site.world.unit("n3").journal[-1].endswith("is full.")
+    site.world.until(site.is_whole)
+
+
+# --- a stop and a start by hand
+
+
+def node_with(verdicts, is_held=False):
+    files = SimpleNamespace(is_held=lambda: is_held)
+    return SimpleNamespace(id="n1-1", files=files, runs=lambda: True, verdict=verdicts.pop)
+
+
+@pytest.mark.parametrize("last", [{"may_end": True}, {"will_pass": False}, {"answers": False}])
+def test_a_stop_waits_for_its_turn_while_that_can_help(launcher, tmp_path, last):
+    waiting = Verdict("n1-1", answers=True, obstacle="n2 restarts first.")
+    verdicts = [waiting, replace(waiting, **last), waiting, waiting]
+    launcher.by_hand.wait_for_turn(node_with(verdicts), tmp_path / "mark")
+    assert (len(verdicts), (tmp_path / "mark").read_text()) == (1, "n1-1")
+
+
+def test_a_playbooks_stop_and_start_wait_for_nothing(launcher, tmp_path):
+    node = node_with([], is_held=True)
+    launcher.by_hand.wait_for_turn(node, tmp_path / "mark")
+    launcher.by_hand.wait_for_return(node, tmp_path / "mark")
+    assert not (tmp_path / "mark").exists()
+
+
+def test_a_start_by_hand_returns_when_the_new_process_is_whole(launcher, tmp_path):
+    whole = Verdict("n1-1", is_whole=True)
+    verdicts = [whole, whole, Verdict("n1-1"), replace(whole, node_id="n1-0")]
+    (tmp_path / "mark").touch()
+    launcher.by_hand.wait_for_return(node_with(verdicts), tmp_path / "mark")
+    assert len(verdicts) == 1 and not (tmp_path / "mark").exists()
 
 
 # --- rule 4: a hold
@@ -275,7 +371,7 @@ def test_an_id_that_cannot_be_noted_does_not_start(launcher, tmp_path):
         start(launcher, tmp_path, "n1-1", [])
 
 
-def test_failures_count_until_a_seat_or_a_new_invitation(launcher, tmp_path):
+def test_failures_count_until_a_new_invitation(launcher, tmp_path):
     for node_id in ("n1-1", "n1-2"):
         start(launcher, tmp_path, node_id, [])
     history = launcher.history.History(tmp_path)
@@ -283,7 +379,7 @@ def test_failures_count_until_a_seat_or_a_new_invitation(launcher, tmp_path):
     assert history.accept(5.0) and history.failures == 0
     launcher.history.History(tmp_path).note_seat()
     history = launcher.history.History(tmp_path)
-    assert history.has_had_seat and history.failures == 0
+    assert history.has_had_seat and history.failures == 2
 
 
 # --- its questions, over HTTP

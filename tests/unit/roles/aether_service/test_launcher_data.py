@@ -6,15 +6,26 @@
 
 from __future__ import annotations
 
+import io
 import shutil
 import stat
 import subprocess
+from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.declarations import (
     read_backup,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.archive.inheritance import (
+    pack,
+    places_to_inherit,
+    unpack,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.archive.segments import Sealed
+from ansible_collections.pragmatica.aether.plugins.module_utils.archive.snapshots import Snapshot
 from support.files.node_logs import (
     EVENTS,
     LIFE,
@@ -81,24 +92,72 @@ def test_a_user_who_wants_a_fresh_cluster_gets_no_logs(prepare, tmp_path):
 def test_a_joiner_has_neither_logs_nor_an_outdated_backup(prepare, tmp_path):
     data = prepare()
     data.prepare_founder("app-1-2", FOUNDERS)
-    data.prepare_joiner("app-1-3", FOUNDERS, 99)
+    data.prepare_joiner("app-1-3", FOUNDERS, 99, inherit=lambda _process: None)
     joiner = process(tmp_path, "app-1-3")
     assert (joiner.origin().about.generation, joiner.places()) == (99, [])
     assert not (tmp_path / "storage/backup").exists()
 
 
-@pytest.mark.parametrize(
-    "sealed, deletes, generation, inherits",
-    [(1, True, 0, True), (1, False, 0, True), (0, False, 0, False), (1, True, 5, False)],
-)
-def test_a_joiner_inherits_only_logs_of_its_cluster_that_aether_cannot_rebuild(
-    prepare, tmp_path, sealed, deletes, generation, inherits
-):
-    log = Node(tmp_path, "app-1-1", generation=None).log(EVENTS)
-    log.append(b"a", b"b")
-    if sealed:
-        log.seal(sealed, deletes)
-    assert prepare().prepare_joiner("app-1-2", FOUNDERS, generation) is inherits
-    joiner = process(tmp_path, "app-1-2")
+def holder_with(folder, node_id, *numbers, payload=b"b"):
+    """A running node whose logs have lost their first record, which is sealed."""
+    node = Node(folder / node_id, node_id)
+    for number in numbers:
+        log = node.log(EVENTS, number)
+        log.append(b"a", payload)
+        log.seal(1)
+    node.log(ORDERS).append(b"Aether can copy this one.")
+    return process(folder / node_id, node_id)
+
+
+def test_a_joiner_on_a_new_host_gets_each_old_log_from_its_owner(prepare, tmp_path):
+    program = simulated_launcher()
+    holders = {
+        "app-1-1": holder_with(tmp_path, "app-1-1", 0, 1, payload=b"of app-1"),
+        "app-2-1": holder_with(tmp_path, "app-2-1", 0, 1, 2, payload=b"of app-2"),
+    }
+
+    def fetch_logs(_listed, node_id, without, target):
+        if node_id not in holders:
+            raise ConnectionRefusedError
+        places = [p for p in places_to_inherit(holders[node_id]) if p.identity not in without]
+        with open(target, "wb") as file:
+            pack(holders[node_id], places, file)
+
+    owners = {f"{EVENTS}:0": "app-2-1", f"{EVENTS}:1": "app-1-1"}
+    members = SimpleNamespace(owners=lambda _live: owners, fetch_logs=fetch_logs)
+    listed = [program.files.Listed(name, "", "", "") for name in FOUNDERS]
+    files = SimpleNamespace(folder=tmp_path, members=lambda: listed)
+    launcher = program.main.Launcher("app-4", files, SimpleNamespace(folder=tmp_path), members)
+    inherit = partial(launcher._inherit, ["app-3-1", *holders])
+    with mock.patch.object(program.main, "say"):
+        assert prepare().prepare_joiner("app-4-2", FOUNDERS, 0, inherit) == 3
+
+    joiner = process(tmp_path, "app-4-2")
     logs = [read_log(joiner.log_of(place)) for place in joiner.places()]
-    assert logs == ([[(1, b"b")]] if inherits else [])
+    assert logs == [[(1, b"of app-2")], [(1, b"of app-1")], [(1, b"of app-2")]]
+    for place in joiner.places():
+        sealed = Sealed(joiner.streams, place).records(0, 1)
+        assert [record.payload for record in sealed] == [b"a"]
+    assert sorted(joiner.origin().inherited) == [f"{EVENTS}:{number}" for number in range(3)]
+
+
+def test_a_torn_transfer_gives_no_log(tmp_path):
+    holder = holder_with(tmp_path, "app-1-1", 0)
+    whole = io.BytesIO()
+    pack(holder, places_to_inherit(holder), whole)
+    (tmp_path / "torn").write_bytes(whole.getvalue()[:-30])
+    joiner = process(tmp_path, "app-4-2")
+    with pytest.raises(OSError, match="cannot be unpacked"):
+        unpack(tmp_path / "torn", joiner)
+    assert joiner.places() == []
+
+
+@pytest.mark.parametrize(("generation", "inherits"), [(0, True), (5, False)])
+def test_the_names_of_a_content_store_stay_in_their_cluster(
+    prepare, tmp_path, generation, inherits
+):
+    Node(tmp_path, "app-1-1")
+    named = Snapshot({"logo.png": "0" * 64})
+    named.write(process(tmp_path, "app-1-1").content, "app-1-1")
+    prepare().prepare_joiner("app-1-2", FOUNDERS, generation, inherit=lambda _process: None)
+    assert (Snapshot.of(process(tmp_path, "app-1-2").content) == named) is inherits

@@ -24,8 +24,9 @@ from ....cluster.look import Look
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Observed, Plan, Step, Want
 from ....cluster.members.planner import plan_members
-from ...data.whole_copies import damaged_members
+from ...data.whole_copies import faulty_members
 from ...session import Session
+from .data_refusals import data_refusals
 from .hung_nodes import safe_to_stop, stopped_first
 from .old_nodes import running_elsewhere, with_next_leader
 from .plan_checks import migrating, silent
@@ -83,7 +84,7 @@ def _order(
     if want.change == "restart" and not want.differing:
         observed = replace(observed, restarted=restarted_since(began, hosts, look))
     if want.change in ("start", "restart") and look.leader:
-        observed = replace(observed, damaged=damaged_members(session, look))
+        observed = replace(observed, damaged=faulty_members(session, look))
     order = stopped_first(plan_members(look, want, observed), observed.hung)
 
     stopped = {*observed.hung, *_ended_meanwhile(session, look)}
@@ -91,6 +92,7 @@ def _order(
     refusals = [*order.refusals, *silent(running, look, order)]
     if order.steps:
         refusals += running_elsewhere(session, look, hosts, want)
+        refusals += data_refusals(session, look, order, hosts)
         if want.change not in ("start", "full_restart"):
             refusals += migrating(session)
     return Ordered(look, order, refusals, began)

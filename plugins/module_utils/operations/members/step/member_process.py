@@ -19,7 +19,7 @@ from ....cluster.applications.placement import only_on
 from ....cluster.members.refusals import found
 from ....cluster.members.seats import Seats
 from ....cluster.members.stop_check import stop_refusals
-from ...data.copy_reading import watch_of
+from ...data.copy_watch import watch_of
 from ...data.whole_copies import LAG_PASSES_WITHIN
 from ...ending import finished_first
 from ...session import Session, common_result

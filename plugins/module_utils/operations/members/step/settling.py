@@ -19,7 +19,7 @@ from ....basics.waiting import SOON, Polled, Waited
 from ....cluster.look import Look
 from ....cluster.members.seats import Seats
 from ....cluster.report import short
-from ...data.whole_copies import members_to_cure, wait_for_copies
+from ...data.whole_copies import wait_for_copies
 from ...session import Session
 from .balancer import PlaceInBalancer
 from .member_process import MemberProcess
@@ -28,7 +28,7 @@ from .member_process import MemberProcess
 SEAT_TIMEOUT = 150.0
 SLICES_TIMEOUT = 60.0
 COPIES_TIMEOUT = 300.0
-MOST_CURES = 3  # each new copy may be damaged again
+MOST_CURES = 3  # beyond one for each member, because a new copy may be damaged again
 
 SUMMARY = "lifecycle"  # a component that is down whenever the node is not ready
 OF_NETWORK = frozenset({"consensus", "quorum"})
@@ -103,26 +103,27 @@ def wait_after_start(session: Session, name: str, artifacts: Collection[str]) ->
 
 
 def wait_for_whole_copies(session: Session) -> None:
-    """Wait until each partition has its copies, and restart a member whose copy is damaged.
+    """Wait until each partition has its copies, and restart each member with a faulty one.
 
     Raises AetherError with the code of the first finding that stays.
     """
-    for cures_left in range(MOST_CURES, -1, -1):
+    for cures_left in range(len(session.members) + MOST_CURES, -1, -1):
         findings = wait_for_copies(session, session.observe(), COPIES_TIMEOUT)
         if not findings:
             return
-        damaged = members_to_cure(findings)
-        if not (damaged and cures_left and _cure(session, damaged[0])):
+        curable = [finding for finding in findings if finding.play]
+        if not (curable and cures_left and _cure(session, curable[0])):
             break
     raise AetherError(findings[0].code, f"No further member is changed. {explain(findings)}")
 
 
-def _cure(session: Session, name: str) -> bool:
+def _cure(session: Session, fault: Finding) -> bool:
     """Restart a member as it is. False if the task cannot reach its host."""
+    name = str(fault.node)
     with on_host_of(session, name) as balancer:
         if session.on_host is None:
             return False
-        session.say(f"{name} has a damaged copy, and restarts to get a new one.")
+        session.say(f"{fault.problem} So {name} restarts.")
         if balancer:
             balancer.leave()
         try:

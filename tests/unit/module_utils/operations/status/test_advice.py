@@ -36,8 +36,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.data import copy_reading
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.data.copy_proofs import (
+    CopyProofs,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.plan import (
+    ordering,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
@@ -231,6 +237,11 @@ def names_another_leader(nodes):
     yield from unhealthy(nodes, leader="n2")
 
 
+@case("deposed")
+def believes_that_it_leads(nodes):
+    yield from unhealthy(nodes, leader="n3")
+
+
 @case("split_views", size=5)
 def lost_connection(nodes):
     yield from unhealthy(nodes, peers=frozenset(nodes.names[:4]))
@@ -372,6 +383,33 @@ def holder_of_a_copy_ends(nodes):
 def copy_stops_following(nodes):
     nodes.site.damage_a_copy("entity:orders")
     yield
+
+
+@case("log_stopped", **ENTITIES)
+def disk_was_full(nodes):
+    owner = nodes.world.partitions("entity:orders")[0]["owner"]
+    nodes.world.give_log_fault("entity:orders", owner, "stopped")
+    yield
+
+
+@case("leftover_copy", size=5, **ENTITIES)
+def owner_no_longer_lists_a_copy(nodes):
+    holders = nodes.world.partitions("entity:orders")[0]["copies"]
+    nodes.world.give_log_fault("entity:orders", min(set(nodes.site.ids()) - {*holders}), "leftover")
+    yield
+
+
+@case("copy_stuck", **ENTITIES)
+def owner_has_deleted_the_next_records(nodes):
+    nodes.site.damage_a_copy("entity:orders")  # the only way to keep a simulated copy behind
+    owner = nodes.world.partitions("entity:orders")[0]["owner"]
+    nodes.world.give_log_fault("entity:orders", owner, "old")
+    with mock.patch.object(CopyProofs, "judged", lambda _self, copies, _told: copies):
+        yield
+        with pytest.raises(AetherError, match=r"\[no_inheritance\]"):  # no keepers run here
+            nodes.run(SITE)
+        with mock.patch.object(ordering, "data_refusals", return_value=[]):
+            nodes.run(SITE)
 
 
 @case("data_not_served", streams="entity:orders/16")
@@ -651,6 +689,17 @@ def disk_of_the_archive_is_full(nodes):
 @case("archive_behind")
 def archive_stands_still(nodes):
     yield from with_archives(nodes, behind_seconds=61)
+
+
+@case("restart_due")
+def writes_fill_the_heaps(nodes):
+    growth = {"bytes_per_second": 1e4, "keys_per_second": 0, "keys": 9, "free_heap": 3e8}
+    nodes.have_saved(growth=growth)
+    assert "the heap of n1 is full in about 3 hours" in " ".join(
+        " ".join(nodes.status()[1]).split()
+    )
+    yield
+    nodes.have_saved()  # as the keepers say in a new cluster
 
 
 @case("not_archived")
