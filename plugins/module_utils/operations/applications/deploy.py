@@ -20,6 +20,8 @@ from ...cluster.applications.failures import BEGUN
 from ...cluster.applications.slice_plan import Policy
 from ...cluster.members.refusals import unsafe_to_write
 from ...cluster.report import short, some
+from ..data.copy_reading import read_names
+from ..data.serving_data import wait_until_served
 from ..routes import checking_routes
 from ..session import Session
 from ..via_leader import failing_with, refused
@@ -85,6 +87,7 @@ class Deployer:
         former = record.to_go_back_to(deployment.name, current)
 
         self.announce()
+        earlier_data = read_names(session, session.last) or []
         self.copy_jars()
         migrate_databases(session, deployment, current, self.params["migration_timeout"])
         if not deployment.plan.changes and former == current:
@@ -102,6 +105,7 @@ class Deployer:
                 raise
             raise self.roll_back(error, record, former) from error
         record.end("released", deployment.name)
+        wait_until_served(session, earlier_data)
         remove_old_jars(session, deployment.jars, former)
         return "is deployed"
 
