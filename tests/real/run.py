@@ -24,6 +24,7 @@ from hosts import SandboxError
 from harness import alerts, changes, deployment, life, nodes, plays, proxy, rows
 from harness.bed import HOSTS, Bed, RowFailed
 from harness.row import measure
+from harness.traffic import WRITE_EVERY
 
 FOUNDERS = {f"app-{number}": host for number, host in enumerate(HOSTS[:3], start=1)}
 
@@ -36,6 +37,8 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     add("-e", dest="variables", action="append", default=[], help="for each playbook")
     add("--show", action="store_true", help="print the playbooks' output as it comes")
     add("--patience", type=float, default=180, help="seconds of each wait; default %(default)s")
+    add("--linger", type=float, default=60, help="seconds of traffic after a row; %(default)s")
+    add("--write-every", type=float, default=WRITE_EVERY, help="seconds; default %(default)s")
     add("--seed", type=int, help="of the choice of members, and of a series")
     add("--thrice", action="store_true", help="each playbook as a dry run, for real, and again")
     add("--keep-going", action="store_true", help="go on after a row that has failed")

@@ -76,22 +76,6 @@ def send(address: str, kind: str, number: int) -> tuple[bool, Answer]:
     return answer.status == 200, answer
 
 
-def read_entity(address: str, number: int) -> Answer:
-    return call(address, "/api/entity/get", {"orderId": f"k{number}"})
-
-
-def read_records(address: str) -> set[int]:
-    found: set[int] = set()
-    offset = 0
-    while True:
-        page = call(address, "/api/stream/read", {"fromOffset": offset, "maxEvents": 5000})
-        events = page.fields.get("events")
-        if not events or events[-1]["offset"] < offset:
-            return found
-        found.update(int(event["payload"]) for event in events if event["payload"].isdecimal())
-        offset = events[-1]["offset"] + 1
-
-
 def read_deliveries(address: str) -> set[int]:
     """The messages that the instance at this address has got. It forgets them when it ends."""
     answer = call(address, "/api/durable-topic/order-status", {}, has_tls=True)

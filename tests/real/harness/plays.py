@@ -35,9 +35,10 @@ internal_poll_interval = 0.01
 ROLES_PLAYBOOK = "roles.yml"
 DRAIN_PLAYBOOK = "drain.yml"
 TARGET = "green"  # the group to which a switchover leads
+HISTOGRAM = "-XX:+PrintClassHistogram"  # at SIGQUIT; the unit's restrictions keep jcmd out
 FOR_SHARED_CORES = {
     "aether_gc": "g1",
-    "aether_java_options": ["-XX:TieredStopAtLevel=1", "-XX:ActiveProcessorCount=8"],
+    "aether_java_options": ["-XX:TieredStopAtLevel=1", "-XX:ActiveProcessorCount=8", HISTOGRAM],
     "aether_allow_overload": True,  # each host counts the nodes of the others as its own load
 }
 

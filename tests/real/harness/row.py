@@ -25,7 +25,6 @@ from .ledger import Ledger
 from .read_back import read_back
 from .traffic import Traffic
 
-LINGER = 3  # seconds of traffic after a row
 LAST_LINES = 25
 # Each run of these restarts a node.
 ALWAYS_CHANGING = ("rolling_restart", "rolling_reboot", plays.DRAIN_PLAYBOOK)
@@ -42,6 +41,8 @@ class Row:
     is_readable: bool = True
     faults: list[str] = field(default_factory=list)
     began: float = field(default_factory=time.time)
+    fault_at: float = 0.0
+    failed_at: list[float] = field(default_factory=list)  # when each failed write was sent
     # The counts of a row that has its own client, by the kind of write.
     sent: dict[str, dict[str, int]] = field(default_factory=dict)
     read_back: dict[str, dict[str, int]] = field(default_factory=dict)
@@ -146,11 +147,11 @@ def measure(
     faults = row.faults
     row.note(name)
     print(f"{time.strftime('%T')} {name}: {row.log}", flush=True)
-    traffic = Traffic(bed, row.ledger, failures)
+    traffic = Traffic(bed, row.ledger, failures, options.write_every, row.failed_at)
     with contextlib.nullcontext() if has_own_client else traffic:
         try:
             action(row)
-            time.sleep(LINGER if bed.state.applications and not has_own_client else 0)
+            time.sleep(options.linger if bed.state.applications and not has_own_client else 0)
         except (RowFailed, SandboxError) as error:
             faults.append(str(error))
     with row.timed("read_back_seconds"):

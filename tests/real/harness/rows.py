@@ -11,17 +11,18 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from . import changes, deployment, faults, life, next_release, plays
+from . import changes, deployment, faults, life, next_release, plays, stress
 from .applications import KINDS
 from .bed import Bed
-from .data import api_streams, old_logs, outages, restarts
+from .data import api_streams, forecast, old_logs, outages, restarts
 from .row import Row
 
 Action = Callable[[Row], None]
 QUIET_SECONDS = 10
 SMALLEST = 3
 KILLABLE = ("grow", "shrink", "shrink-leader", "restart", "replace")
-IN_SERIES = (*KILLABLE, "kill", "kill-leader", "host-reboot", "killed-playbook")
+FAULTS = ("kill", "kill-leader", "host-reboot", "killed-playbook", "full-disk", "thaw", "hang")
+IN_SERIES = (*KILLABLE, *FAULTS)
 
 
 def quiet(row: Row) -> None:
@@ -49,6 +50,7 @@ WITH_DATA: dict[str, Action] = {
     "make-old": old_logs.make_old,
     "old-log": old_logs.power_cut_with_old_log,
     "heap": outages.heap,
+    "forecast": forecast.forecast,
     "new-secret": restarts.new_secret,
     "killed-restart": restarts.killed_restart,
     "killed-restart-early": partial(restarts.killed_restart, is_early=True),
@@ -81,6 +83,12 @@ ROWS: dict[str, Action] = {
     "renewal": faults.renewal,
     "minority": faults.minority,
     "killed-playbook": killed_playbook,
+    "two-crashes": stress.two_crashes,
+    "crash-in-growth": stress.crash_in_growth,
+    "full-disk": stress.full_disk,
+    "thaw": stress.thaw,
+    "hang": stress.hang,
+    "restart-by-hand": stress.restart_by_hand,
     **WITH_DATA,
 }
 

@@ -20,15 +20,19 @@ from .ledger import Ledger
 RATE = 10
 # Writes leave keys in Aether's DHT, and each key makes its repair every 30 s costlier. With one
 # write of each kind a second, that halts five nodes on two cores within half an hour.
-ROUND = 40  # ticks
-# The tick of each round at which a kind is written.
-TICKS = {"entities": 0, "records": 13, "messages": 26}
+WRITE_EVERY = 4.0  # seconds
+# The third of each round in which a kind is written.
+THIRDS = {"entities": 0, "records": 1, "messages": 2}
 
 
 class Traffic:
     """Sends while its block runs, to the applications that were deployed at its start."""
 
-    def __init__(self, bed: Bed, ledger: Ledger, failures: Path) -> None:
+    def __init__(
+        self, bed: Bed, ledger: Ledger, failures: Path, write_every: float, failed_at: list[float]
+    ) -> None:
+        self._round = round(write_every * RATE)  # ticks
+        self._failed_at = failed_at
         self._address = proxy.address(bed)
         self._ledger = ledger
         self._failures = failures
@@ -58,21 +62,23 @@ class Traffic:
         for tick in itertools.count():
             if self._finished.wait(max(0, began + tick / RATE - time.monotonic())):
                 break
-            if tick % ROUND == 0:
+            if tick % self._round == 0:
                 number = self._ledger.new_number()
             senders = [sender for sender in senders if sender.is_alive()]
             for kind in self._outcomes:
-                if kind == "requests" or TICKS[kind] == tick % ROUND:
+                if kind == "requests" or THIRDS[kind] * self._round // 3 == tick % self._round:
                     senders.append(threading.Thread(target=self._send, args=(kind, number)))
                     senders[-1].start()
         for sender in senders:
             sender.join()
 
     def _send(self, kind: str, number: int) -> None:
+        moment = time.time()
         sent_at = time.strftime("%T")
         is_acknowledged, answer = send(self._address, kind, number)
         self._outcomes[kind].append(is_acknowledged)
         if not is_acknowledged:
+            self._failed_at += [moment] if kind != "requests" else []
             with open(self._failures, "a") as file:
                 file.write(f"{sent_at} {kind} {number}: {answer}\n")
         elif kind != "requests":

@@ -20,7 +20,7 @@ DROP_IN = "etc/systemd/system/aether.service.d/older.conf"
 SCRIPT = "opt/older.py"
 TWO_DAYS = 2 * 86400
 DELETES_WITHIN = 420  # seconds; Aether looks for old records every five minutes
-# It gives the first partition's entities an old date, and then changes another key 15,000 times.
+# It gives the first partition's entities an old date, and then changes another key 10,200 times.
 OLDER = """
 import glob, struct, sys, zlib
 node_id = open("used-ids").read().split()[-1]
@@ -30,7 +30,7 @@ while position < len(data):
     end = position + 24 + struct.unpack_from(">I", data, position)[0]
     payloads.append(data[position + 24 : end])
     position = end
-payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 15_000
+payloads += [struct.pack(">BBI", 1, 0, 6) + b"filler" + bytes(1000)] * 10_200
 with open(path, "wb") as log:
     for offset, payload in enumerate(payloads):
         place = struct.pack(">QQ", offset, int(sys.argv[1]))

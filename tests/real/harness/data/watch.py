@@ -101,7 +101,7 @@ class Watch:
     def _follow_keeper(self, host: str) -> None:
         while not self._finished.is_set():
             asked_at = time.time()
-            is_ready = self._is_in_use(host) and _passes_health_check(self._bed.pool.ip(host))
+            is_ready = self._is_in_use(host) and passes_health_check(self._bed.pool.ip(host))
             with self._lock:
                 was_ready = self._ready.pop(host, None) is not None
                 if is_ready:
@@ -118,7 +118,7 @@ class Watch:
         connection.close()
 
 
-def _passes_health_check(address: str) -> bool:
+def passes_health_check(address: str) -> bool:
     connection = http.client.HTTPConnection(address, KEEPER_PORT, timeout=2)
     try:
         connection.connect()
