@@ -77,7 +77,9 @@ class Readiness:
             return THAWED
         if not host.do_others_serve:
             return ""
-        return next(iter(host.verdict.faults.values()), "" if host.verdict.answers else UNJUDGED)
+        if host.verdict.faults:  # only the codes, because anybody may ask
+            return f"the member's answers cannot be trusted ({', '.join(host.verdict.faults)})"
+        return "" if host.verdict.answers else UNJUDGED
 
     def _ask(self) -> str:
         run = self._host.run_of_node()  # after a start, the node may have another scheme or port

@@ -52,7 +52,7 @@ def why_not_ready(hosts, name):
 def test_a_faulty_member_leaves_the_balancer_at_once_and_then_gets_the_turn(judged):
     stop_logs(judged, "n2")
     judged.judge("n2")
-    assert "the log on n2 takes no more records" in why_not_ready(judged, "n2")
+    assert "log_stopped" in why_not_ready(judged, "n2")
     assert not (why_not_ready(judged, "n1") or verdict(judged, "n2").may_end)
     judged.judge("n2")
     assert verdict(judged, "n2").may_end
@@ -101,6 +101,6 @@ def test_a_host_that_has_stood_still_gets_no_traffic_until_it_is_judged(judged):
     assert "stood still" in why_not_ready(judged, "n1")
     with mock.patch("aether.operations.data.copy_reading.DECLARED", "/api/v1/unknown"):
         judged.judge("n1")
-    assert "not yet compared with their owners" in why_not_ready(judged, "n1")
+    assert "copy_behind" in why_not_ready(judged, "n1")
     judged.judge("n1")
     assert why_not_ready(judged, "n1") == ""
