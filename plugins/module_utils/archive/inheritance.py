@@ -25,6 +25,7 @@ from .index import Place
 from .processes import Process
 from .snapshots import Snapshot, path_of_block
 
+PACKED = "inherited.zip"  # in the folder of the new process
 SNAPSHOT = "snapshot"  # in a packed file, beside the paths of the logs and the blocks
 
 
@@ -32,6 +33,16 @@ def inherit_content(predecessor: Process, successor: Process) -> None:
     """Keep the names of a content store, which only the process that wrote them has."""
     if Snapshot.of(predecessor.content).references:
         shutil.copytree(predecessor.content, successor.content)
+
+
+def inherit_locally(predecessor: Process, successor: Process) -> None:
+    """Add the logs that no owner has given. No keeper can read a node that 0.16.0 has started."""
+    given = set(successor.places())
+    places = [place for place in places_to_inherit(predecessor) if place not in given]
+    path = successor.folder / PACKED
+    with open(path, "wb") as file:
+        pack(predecessor, places, file)
+    unpack(path, successor)
 
 
 def places_to_inherit(holder: Process) -> list[Place]:
@@ -77,26 +88,28 @@ def _log_files(holder: Process, places: Iterable[Place]) -> list[Path]:
     return [path for log in logs for path in (log, log.with_suffix(".epochs"))]
 
 
-def unpack(source: Path, successor: Process) -> None:
-    """Add the partitions of a packed file to a process that has not started. Raises OSError."""
+def check_packed(source: Path) -> None:
+    """Raise ArchiveError unless the file is whole, and stays in the folder of the streams."""
     try:
         with ZipFile(source) as packed:
-            snapshot = Snapshot.parse(packed.read(SNAPSHOT).decode().splitlines())
-            if packed.testzip():
-                raise ArchiveError("a checksum is wrong")
-            for name in sorted(set(packed.namelist()) - {SNAPSHOT}):
-                _extract(packed, name, successor.streams)
+            packed.getinfo(SNAPSHOT)
+            paths = map(Path, packed.namelist())
+            if packed.testzip() or any(p.is_absolute() or ".." in p.parts for p in paths):
+                raise ArchiveError("a checksum or a name is wrong")
     except (KeyError, *ZIP_ERRORS) as error:
         raise ArchiveError(f"The logs cannot be unpacked: {error}.") from None
+
+
+def unpack(source: Path, successor: Process) -> None:
+    """Move the partitions of a checked file to a process that has not started. Raises OSError."""
+    with ZipFile(source) as packed:
+        snapshot = Snapshot.parse(packed.read(SNAPSHOT).decode().splitlines())
+        for name in sorted(set(packed.namelist()) - {SNAPSHOT}):
+            target = successor.streams / name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            is_log = target.suffix == ".wal"  # the node counts it as written to the disk
+            with packed.open(name) as original, replacing(target, 0o640, is_log) as copy:
+                shutil.copyfileobj(original, copy)
+    source.unlink()
     if snapshot.references:
         Snapshot.of(successor.streams).joined(snapshot).write(successor.streams, successor.node_id)
-
-
-def _extract(packed: ZipFile, name: str, streams: Path) -> None:
-    target = (streams / name).resolve()
-    if streams.resolve() not in target.parents:
-        raise ArchiveError(f"{name} is no file of a log")
-    target.parent.mkdir(parents=True, exist_ok=True)
-    is_log = target.suffix == ".wal"  # the node counts it as written to the disk
-    with packed.open(name) as original, replacing(target, 0o640, is_log) as copy:
-        shutil.copyfileobj(original, copy)

@@ -21,7 +21,7 @@ from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
-from aether.archive.inheritance import unpack
+from aether.archive.inheritance import PACKED, check_packed, unpack
 from aether.archive.processes import Process
 from aether.cluster.members import launch_rules as rules
 from aether.cluster.members.ids import name_in
@@ -91,17 +91,17 @@ class Launcher:
         """
         listed = {member.name: member for member in self.files.members()}
         owners = self.members.owners(holders)
-        packed = successor.folder / "inherited.zip"
+        packed = successor.folder / PACKED
         for holder in (node_id for node_id in holders if name_in(node_id) in listed):
             of_others = {name for name, owner in owners.items() if owner != holder}
             without = of_others | {place.identity for place in successor.places()}
             try:
                 self.members.fetch_logs(listed[name_in(holder)], holder, without, packed)
+                check_packed(packed)
             except OSError as error:
                 say(f"{self.name} gets no logs from {holder}: {error}")
             else:
                 unpack(packed, successor)
-                packed.unlink()
 
     def _wait_for_launch(self, invitation: Invitation) -> Launch:
         began = time.monotonic()

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from aether.archive.assembly import unpacked
 from aether.archive.index import About
-from aether.archive.inheritance import inherit_content
+from aether.archive.inheritance import inherit_content, inherit_locally
 from aether.archive.processes import BACKUP_FILE, OWN_BACKUP, SEED, Origin, Process
 from aether.archive.seeding import write_backup, write_logs
 from aether.host.installed.processes import last_processes
@@ -65,9 +65,11 @@ class Data:
             generation = previous
         process = self._empty(node_id)
         process.folder.mkdir(parents=True)
+        inherit(process)
         if earlier and generation == previous:
             inherit_content(earlier[-1], process)
-        inherit(process)
+            if origin is None:
+                inherit_locally(earlier[-1], process)
         inherited = {place.identity: process.size_of(place) for place in process.places()}
         if inherited and self._is_next_release():
             process.write_storage_id()

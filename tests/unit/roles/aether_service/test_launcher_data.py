@@ -14,15 +14,16 @@ from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from unittest import mock
+from zipfile import ZipFile
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.declarations import (
     read_backup,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.inheritance import (
+    check_packed,
     pack,
     places_to_inherit,
-    unpack,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.segments import Sealed
 from ansible_collections.pragmatica.aether.plugins.module_utils.archive.snapshots import Snapshot
@@ -141,15 +142,34 @@ def test_a_joiner_on_a_new_host_gets_each_old_log_from_its_owner(prepare, tmp_pa
     assert sorted(joiner.origin().inherited) == [f"{EVENTS}:{number}" for number in range(3)]
 
 
+@pytest.mark.parametrize(("started_in", "count"), [(None, 1), (0, 0)], ids=["0.16.0", "later"])
+def test_only_a_node_that_no_keeper_could_read_hands_on_its_own_logs(
+    prepare, tmp_path, started_in, count
+):
+    log = Node(tmp_path, "app-1-1", generation=started_in).log(EVENTS)
+    log.append(b"a", b"b")
+    log.seal(1, deletes=True)
+    assert prepare().prepare_joiner("app-1-2", FOUNDERS, 0, lambda _process: None) == count
+    joiner = process(tmp_path, "app-1-2")
+    assert [Sealed(joiner.streams, place).floor for place in joiner.places()] == [1] * count
+
+
 def test_a_torn_transfer_gives_no_log(tmp_path):
     holder = holder_with(tmp_path, "app-1-1", 0)
     whole = io.BytesIO()
     pack(holder, places_to_inherit(holder), whole)
     (tmp_path / "torn").write_bytes(whole.getvalue()[:-30])
-    joiner = process(tmp_path, "app-4-2")
     with pytest.raises(OSError, match="cannot be unpacked"):
-        unpack(tmp_path / "torn", joiner)
-    assert joiner.places() == []
+        check_packed(tmp_path / "torn")
+
+
+@pytest.mark.parametrize("name", ["../../used-ids", "/etc/passwd"])
+def test_a_holder_writes_only_into_the_folder_of_the_streams(tmp_path, name):
+    with ZipFile(tmp_path / "logs", "w") as packed:
+        packed.writestr("snapshot", "")
+        packed.writestr(name, "")
+    with pytest.raises(OSError, match="a name is wrong"):
+        check_packed(tmp_path / "logs")
 
 
 @pytest.mark.parametrize(("generation", "inherits"), [(0, True), (5, False)])
