@@ -10,6 +10,7 @@ import random
 import shutil
 import sqlite3
 from contextlib import closing
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -272,3 +273,15 @@ def test_an_archive_of_a_later_format_is_left_alone(keeper):
     with pytest.raises(ArchiveError, match="newer version") as error:
         Store(keeper.store.path)
     assert not isinstance(error.value, Damaged)
+
+
+def test_an_inherited_log_counts_as_held_once_it_has_grown(tmp_path):
+    log = Node(tmp_path, "app-4-2").log(EVENTS)
+    log.append(b"a")
+    (process,) = last_processes(str(tmp_path))
+    inherited = {OF_EVENTS.identity: process.size_of(OF_EVENTS)}
+    process.note_origin(replace(process.origin(), inherited=inherited))
+    keeper = Keeper(tmp_path)
+    assert [(copy.end, copy.is_held) for copy in keeper.follow().copies] == [(1, False)]
+    log.append(b"b")
+    assert [(copy.end, copy.is_held) for copy in keeper.follow().copies] == [(2, True)]

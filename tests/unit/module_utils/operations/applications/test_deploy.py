@@ -111,6 +111,23 @@ def test_a_deployment_waits_until_no_node_has_the_previous_version(cluster, monk
     assert ("still loaded on n2. It may answer" in result["msg"]) == (looks > 3)
 
 
+def test_a_deployment_ends_when_its_new_keyspace_is_served(cluster, monkeypatch):
+    def apply(self):
+        real_apply(self)
+        cluster.declare_stream("entity:orders", 4)
+
+    real_apply = deploy.Deployer.apply
+    said = []
+    monkeypatch.setattr(deploy.Deployer, "apply", apply)
+    monkeypatch.setattr(deploy.Session, "say", lambda _session, line: said.append(line))
+    release(cluster, "1.0.0", **UNCHECKED)
+    asked = {key[:2] for node in cluster.running.values() for key in node.first_asked}
+    assert asked >= {("entity:orders", number) for number in range(4)}
+    monkeypatch.setattr(deploy.Deployer, "apply", real_apply)
+    release(cluster, "1.1.0")
+    assert sum("the keyspace orders to the heaps" in line for line in said) == 1
+
+
 def test_a_first_version_that_cannot_start_is_deleted(cluster):
     cluster.switch_all(slice_fail="cart")
     error = failure(cluster, "1.0.0")
