@@ -72,10 +72,12 @@ def is_given_up(name: str, look: Look, node_id: str = "") -> bool:
         node_id = own.processes.own
 
     def shows_dead(view: View) -> bool:
-        dead, live = (view.processes.dead, view.processes.live) if view.processes else ((), ())
+        known = view.processes
+        if known is None:
+            return False
         if node_id:
-            return node_id in dead
-        return name in map(name_in, dead) and name not in map(name_in, live)
+            return node_id in known.dead
+        return name in map(name_in, known.dead) and name not in map(name_in, known.live)
 
     return _is_majority([view for view in _witnesses(name, look) if shows_dead(view)])
 

@@ -74,7 +74,8 @@ class Judge:
         own = self._of_files()
         glance = self._glance(session, own)
         if glance != self._glanced or self._turn.is_wanted(own) or host.thawed_at > host.judged_at:
-            self._pause = 0.0 if self._pause > SOON or self._turn.is_urgent else SOON
+            polls_at_once = self._pause > SOON or self._turn.is_urgent
+            self._pause = 0.0 if polls_at_once else SOON
         self._glanced = glance
         if glance == ENDED:
             self._publish(self._turn.while_away(own), began)

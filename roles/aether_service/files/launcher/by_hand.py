@@ -34,7 +34,9 @@ def wait_for_turn(node: Node, mark: Path) -> None:
     while node.runs():
         notify(MORE_TIME)
         verdict = node.verdict()
-        if not (verdict and verdict.node_id == node.id and verdict.answers) or verdict.may_end:
+        if not (verdict and verdict.node_id == node.id and verdict.answers):
+            return  # nobody judges this process
+        if verdict.may_end:
             return
         if not verdict.will_pass or time.monotonic() > deadline:
             say(f"{node.id} stops, although that is not safe. {verdict.obstacle}")

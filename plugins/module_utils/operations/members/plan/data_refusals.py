@@ -13,9 +13,9 @@ from ....cluster.data.copies import Copies, names_of_streams
 from ....cluster.look import Look
 from ....cluster.members.host import Host
 from ....cluster.members.plan import Plan
-from ....saving.keepers import ask_keepers
 from ...data.copy_reading import read_copies
 from ...session import Session
+from .hung_nodes import keeper_reports
 
 
 def data_refusals(session: Session, look: Look, plan: Plan, hosts: Sequence[Host]) -> list[Finding]:
@@ -46,8 +46,7 @@ def _of_old_partitions(
     old = [partition for partition in copies.partitions if partition.is_old]
     if not old:
         return
-    port = next((host.settings.keeper_port for host in hosts if host.settings.keeper_port), 0)
-    reports = ask_keepers(session.endpoints, port) if port else {}
+    reports = keeper_reports(session, hosts)
     giving = {member for member, report in reports.items() if report.verdict}
     lacking = sorted({copy.member for partition in old for copy in partition.copies} - giving)
     if lacking:

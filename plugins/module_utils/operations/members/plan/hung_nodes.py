@@ -39,9 +39,13 @@ def safe_to_stop(session: Session, hosts: Sequence[Host], looks: Sequence[Look])
     nodes = [i for i in hung(hosts, looks[-1]) if all(i in hung(hosts, look) for look in looks)]
     if not nodes:
         return []
+    return nodes if may_stop_hung_nodes(keeper_reports(session, hosts), looks[-1]) else []
+
+
+def keeper_reports(session: Session, hosts: Sequence[Host]) -> dict[str, Report]:
+    """Ask the keepers at the port that the inventory gives them."""
     port = next((host.settings.keeper_port for host in hosts if host.settings.keeper_port), 0)
-    reports = ask_keepers(session.endpoints, port) if port else {}
-    return nodes if may_stop_hung_nodes(reports, looks[-1]) else []
+    return ask_keepers(session.endpoints, port) if port else {}
 
 
 def stopped_first(order: Plan, nodes: Sequence[str]) -> Plan:
